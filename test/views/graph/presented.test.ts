@@ -3,7 +3,9 @@ import { min } from 'd3'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { overlaps } from '../../../src/ui/draw/geometry.ts'
+import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
 import { drawGraph, labelsAt, labelsOf, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -35,6 +37,35 @@ test.each([
   expect(read(list)).toContain(headings)
   expect(smallestText(list)).toBeCloseTo(smallestText(await listOf(TIMESTAMPS)))
 })
+
+test.each([en, zh])(
+  'a list’s heading stands above its timestamps, and not above the names, in $language',
+  async (t) => {
+    const picture = await drawGraph(await presentAt(200, TIMESTAMPS), BESIDE_CHART, t)
+    const list = picture.scene.groups.find(({ kind, label }) => kind === 'list' && label).shapes
+    const [heading, bars, name, value] = labelsOf(list).map(boxOfLabel)
+    expect(textsOf(list).slice(0, 3)).toEqual([
+      t.lists.stamps.timestamp,
+      t === en ? 'timer' : t.lists.timeLeft,
+      'n0',
+    ])
+    expect(heading.x).toBeGreaterThan(name.x + 0.8 * name.width)
+    expect(heading.x + heading.width).toBeGreaterThanOrEqual(value.x + value.width - 1)
+    expect(bars.x).toBeGreaterThan(heading.x + heading.width)
+  },
+)
+
+test.each(DECLARATIONS.map(({ name }) => name))(
+  'the lists of %s stay when a node is killed',
+  async (protocol) => {
+    const run = await presentAt(200, { protocol, actions: [{ at: 200, kind: 'kill', node: 3 }] })
+    const { level } = (await drawGraph(run, BESIDE_CHART)).input
+    for (const tick of [210, 300, 700]) {
+      await drawAt(run, tick)
+      expect((await drawGraph(run, BESIDE_CHART)).input.level, `at ${tick}`).toBe(level)
+    }
+  },
+)
 
 test.each([160, 200])(
   'the lists keep the timestamp of a killed node at tick %i, and their size',

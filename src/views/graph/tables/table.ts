@@ -176,6 +176,8 @@ export function drawCard(pen: Pen, size: Size, isSelected = false): void {
 }
 
 const NOTE_WIDTH = 38
+/** The room between a name and the column of values. */
+const NAME_GAP = 9
 
 /** Draws the headings and rows of an observer's table. */
 export function drawTable(
@@ -196,15 +198,26 @@ export function drawTable(
     const { text, ...style } = title
     pen.text(text, padding, y, { ...style, size: format.textSize, maxWidth: format.size.width - 2 * padding })
   } else if (isCompact) {
-    const room = format.size.width - 2 * padding
-    const maxWidth = room - (input.note ? NOTE_WIDTH : 0)
-    const used = pen.text(value, padding, y, { ...heading, size: MIN_TEXT_PX, anchor: 'start', maxWidth })
+    const end = format.size.width - padding - (input.note ? NOTE_WIDTH : 0)
+    const width = pen.measure(value, MIN_TEXT_PX)
+    // The heading stands above its values. One that is wider than they are may not reach over the names.
+    const start = Math.max(
+      padding,
+      Math.min(end - width, Math.max(valueRight - width, format.valueLeft - NAME_GAP)),
+    )
+    const used = pen.text(value, start, y, {
+      ...heading,
+      size: MIN_TEXT_PX,
+      anchor: 'start',
+      maxWidth: end - start,
+    })
     if (format.hasDetail)
       pen.text(detail ?? '', format.detailRight, y, { ...heading, size: MIN_TEXT_PX, maxWidth: DETAIL_WIDTH })
-    // A bar needs its heading. A word in that column explains itself.
-    const fits = used + LABEL_GAP + pen.measure(state, MIN_TEXT_PX) <= room + padding / 2
-    if (lists.drains && fits && !input.note)
-      pen.text(state, format.size.width - padding / 2, y, { ...heading, size: MIN_TEXT_PX })
+    // A bar needs its heading, if only a short one. A word in that column explains itself.
+    const room = end + padding / 2 - (start + used + LABEL_GAP)
+    const barHeading = [state, input.t.lists.timer].find((text) => pen.measure(text, MIN_TEXT_PX) <= room)
+    if (lists.drains && barHeading && !input.note)
+      pen.text(barHeading, format.size.width - padding / 2, y, { ...heading, size: MIN_TEXT_PX })
   } else {
     const maxWidth = valueRight - format.valueLeft
     // A long heading makes way for the note.
