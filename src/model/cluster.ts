@@ -112,6 +112,9 @@ export interface Cluster extends Capabilities {
   calls(): readonly Call[]
   /** How the nodes came by their entries for the focus member. Only a full trace records that. */
   news?(): News
+  /** Whether the nodes follow the built-in relay rule, and whether they do so as the original system. */
+  readonly relays?: boolean
+  readonly isOriginal?: boolean
   /** Whether any round may now have a seed retry. */
   retriesSeeds?(): boolean
   /** The calls that the user has chosen for the next round, and the partners on offer while one is being picked. */
@@ -239,6 +242,8 @@ export interface Call {
   readonly isLost: boolean
   /** Whether the caller has given the receiver up, and calls it only because it is a seed. */
   readonly isSeedRetry?: boolean
+  /** Only with relay: the members for which the receiver takes a newer timestamp from it. */
+  brings?(): readonly number[]
 }
 
 /** The messages that explain the beliefs about the focus member. */
@@ -329,6 +334,10 @@ export interface ShownMessage {
    */
   readonly isNews: boolean
   readonly isStream: boolean
+  /** See `Call`. */
+  brings?(): readonly number[]
+  /** Its name, if that is not the name of its kind. */
+  name?(): string | undefined
   /** The entries that the message carries. Null while they are being fetched, or if they are not recorded. */
   rows(): readonly MessageRow[] | null
 }

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
+import { en } from '../../src/locales/en.ts'
+import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
-import { drawGraph } from '../support/graph.ts'
+import { drawCluster, drawGraph } from '../support/graph.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
-import { scenarioOf } from '../support/play.ts'
+import { hear, play, scenarioOf } from '../support/play.ts'
 import { stepUntil } from '../support/steps.ts'
 
 test('a caption says why a node relays, and does not say so of its usual gossip', async () => {
@@ -22,8 +24,105 @@ test('a caption says why a node relays, and does not say so of its usual gossip'
   `)
 })
 
-test('the graph draws one call per link when relay sends too many to draw', async () => {
+const ORIGINAL = { spread: 'relay', tCleanupMs: 5000 }
+
+function openStepping(raw) {
+  const run = openLocalRun(scenarioOf(raw), { startEngine: (next) => createLocalRun(next, LOCAL_REGISTRY) })
+  run.player.setFollowsFocus(false)
+  return run
+}
+
+test('the original system’s captions name the article’s functions', async () => {
+  const run = openStepping({ nodes: 3, params: ORIGINAL })
+  await drawAt(run, 0)
+  expect(await stepUntil(run, /^UpdateMemberList/)).toMatchInlineSnapshot(`
+    [
+      "Gossip: n0 sends its list to n2. Receive merges 1 newer entry. n2 adds n0 as alive. That is news, so n2 calls UpdateMemberList.",
+      "Gossip: n2 sends its list to n0. Receive merges 1 newer entry. n0 adds n2 as alive. That is news, so n0 calls UpdateMemberList.",
+      "Gossip: n1 sends its list to n2. Receive merges 1 newer entry. n2 adds n1 as alive. That is news, so n2 calls UpdateMemberList.",
+      "UpdateMemberList: after news from n0, n2 sends its list to n1. Receive merges 2 newer entries. n1 adds n0 and n2 as alive. That is news, so n1 calls UpdateMemberList.",
+    ]
+  `)
+})
+
+test('the original system’s caption of a removal names selectRandomNode', async () => {
+  const params = { ...ORIGINAL, tFailMs: 1000, tCleanupMs: 1000 }
+  const run = openStepping({ nodes: 3, params, actions: [{ at: 30, kind: 'kill', node: 1 }] })
+  await drawAt(run, 60)
+  expect((await stepUntil(run, /removed/)).at(-1)).toMatch(
+    /removed\. The article leaves that to selectRandomNode\.$/,
+  )
+})
+
+/** Reads from the events themselves what preceded each send, and which deliveries changed an entry. */
+function historyOf(scenario, rounds) {
+  const [functions, learned] = [new Map(), new Map()]
+  let delivered = null
+  hear(play(scenario, rounds), {
+    wake() {
+      delivered = null
+    },
+    deliver(_tick, from, seq) {
+      delivered = `${from} ${seq}`
+      learned.set(delivered, [])
+    },
+    learn: (_tick, _observer, member) => learned.get(delivered)?.push(member),
+    send: (_tick, from, seq) => functions.set(`${from} ${seq}`, delivered ? 'UpdateMemberList' : 'Gossip'),
+  })
+  return { functions, learned }
+}
+
+test('a message is named by what its sender had just done, and only in the original system', async () => {
+  const scenario = scenarioOf({ nodes: 5, params: ORIGINAL })
+  const { functions } = historyOf(scenario, 6)
+  const run = openLocalRun(scenario)
+  await drawAt(run, 42)
+  const messages = readTracedCluster(run, en).messages()
+  const names = messages.map(({ name }) => name())
+  expect(names).toEqual(messages.map(({ from, seq }) => functions.get(`${from} ${seq}`)))
+  expect(names.filter((name) => name === 'Gossip')).toHaveLength(5)
+
+  const other = openLocalRun(scenarioOf({ nodes: 5, params: { spread: 'relay' } }))
+  await drawAt(other, 42)
+  expect(
+    new Set(
+      readTracedCluster(other, en)
+        .messages()
+        .map(({ name }) => name()),
+    ),
+  ).toEqual(new Set([undefined]))
+})
+
+test.each([
+  [5, 42],
+  [5, 60],
+  [12, 60],
+  [12, 65],
+])(
+  'paused, %i relaying nodes at tick %i show in full just the messages that bring news',
+  async (nodes, tick) => {
+    const scenario = scenarioOf({ nodes, params: ORIGINAL })
+    const { learned } = historyOf(scenario, 9)
+    const run = openLocalRun(scenario)
+    await drawAt(run, 90)
+    await drawAt(run, tick)
+    const { messages, calls, cluster, level } = (await drawGraph(run)).input
+    const bringsNews = ({ from, seq }) =>
+      learned.get(`${from} ${seq}`).some((member) => level === 'table' || member === cluster.focus)
+    const keysOf = (some) => some.map(({ from, seq }) => `${from} ${seq}`).sort()
+    const full = messages.filter(({ isSpare }) => !isSpare)
+    expect(keysOf(full)).toEqual(keysOf(cluster.messages().filter(bringsNews)))
+    expect(full.length + calls.length).toBeGreaterThan(0)
+    expect(calls.length).toBeLessThan(nodes === 5 ? 30 : 2 * nodes)
+    const linksOf = (some) => new Set(some.map(({ from, to }) => `${from} ${to}`))
+    expect(linksOf(messages)).toEqual(linksOf(cluster.messages()))
+  },
+)
+
+test('during playback, the graph draws one call per link when relay sends too many to draw', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 12, params: { spread: 'relay' } }))
   await drawAt(run, 60)
-  expect((await drawGraph(run)).input.calls).toHaveLength(12 * 11)
+  const { input } = drawCluster(run, { ...readTracedCluster(run, en), motion: 'playing' })
+  expect(input.calls).toHaveLength(12 * 11)
+  expect(input.messages.some(({ isSpare }) => isSpare)).toBe(false)
 })

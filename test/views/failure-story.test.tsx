@@ -117,7 +117,7 @@ test('with every node killed, nothing is counted', async () => {
 test('a restarted node that never knew the other crashed node is not counted', async () => {
   const run = open(OPENING, act('kill', 100), act('kill', 100, 4), act('restart', 300, 4))
   expect(await pageAt(run, 400)).toMatchObject({
-    caption: 'n3 is down, and 3 of 3 nodes have removed its stale entry.',
+    caption: 'n3 is down, and 3 of 3 nodes have removed its entry.',
     figures: `Detection time | 1.775 s | from the crash until all presumed n3 dead | ${NONE}`,
     status: 'Converged All beliefs are correct.',
   })

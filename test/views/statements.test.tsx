@@ -60,9 +60,7 @@ test('a kill is told to its end, and every later call to the dead node is a seed
   }
   expect(calls.filter(({ isSeedRetry }) => isSeedRetry)).toEqual(calls.filter(({ to }) => to === 3))
   expect(calls.some(({ to }) => to === 3)).toBe(true)
-  expect(readCluster(run, t).caption().text).toBe(
-    'n3 is down, and 4 of 4 nodes have removed its stale entry.',
-  )
+  expect(readCluster(run, t).caption().text).toBe('n3 is down, and 4 of 4 nodes have removed its entry.')
   expect(readCluster(run, t).retriesSeeds()).toBe(true)
   const { nowTick, domain } = readAges({ run, frame: run.frame, t }, 3)
   expect(nowTick, 'the band “n3 down” reaches the chart’s edge').toBe(domain[1])

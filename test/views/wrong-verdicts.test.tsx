@@ -91,9 +91,7 @@ describe('with a short timeout', () => {
     expect(marked).toEqual([0])
     expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 wrongly stale')
     expect(alarmMarks(picture)).toHaveLength(1)
-    expect(picture.input.cluster.caption().text).toBe(
-      'n3 is down, and 4 of 4 nodes have removed its stale entry.',
-    )
+    expect(picture.input.cluster.caption().text).toBe('n3 is down, and 4 of 4 nodes have removed its entry.')
     expect(markupOf(<MemberList run={run} observer={0} />, t).match(/title="wrong: it is up"/g)).toHaveLength(
       1,
     )

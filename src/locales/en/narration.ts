@@ -88,7 +88,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         `${named(paused, 'nodes')} ${are(paused.length)} paused, and not counted.`,
       noGoodbye: 'This protocol sends no goodbye.',
       removed: (node: number, removed: number, others: number): string =>
-        `${nodeName(node)} is down, and ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its stale entry.`,
+        `${nodeName(node)} is down, and ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its entry.`,
       resumed: (node: number, expired: number): string =>
         `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and presumed ${plural(expired, 'that member', 'those members')} dead.`,
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,

@@ -89,6 +89,8 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
     rules: {
       timestamp: (timeout: string): string =>
         `A member is presumed dead once its latest timestamp is ${timeout} old.`,
+      original: (timeout: string): string =>
+        `At ${timeout} old, an entry is removed (the article’s selectRandomNode).`,
       heartbeat: (timeout: string): string =>
         `A member is presumed dead after ${timeout} without a newer heartbeat.`,
       phi: (threshold: string): string =>

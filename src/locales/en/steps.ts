@@ -168,6 +168,17 @@ export const enSteps = ({ number, plural, list }: Format) => {
         `${names(from)} learned something from ${names(sources)}, so ${by(from, 'it relays its', 'they relay their')} list to ${names(to)}`,
       onward: (nodes: Nodes): string => `That is news, so ${does(nodes, 'relays')} it.`,
     },
+    /** The original system's wording, with the article's functions. */
+    original: {
+      gossip: (from: Nodes, to: Nodes): string => `Gossip: ${purposes.push(from, to)}`,
+      purpose: (from: Nodes, to: Nodes, sources: Nodes): string =>
+        `UpdateMemberList: after news from ${names(sources)}, ${purposes.push(from, to)}`,
+      took: (newer: number): string =>
+        `Receive ${newer === 0 ? 'finds nothing newer' : `merges ${entries(newer)}`}.`,
+      onward: (nodes: Nodes): string => `That is news, so ${does(nodes, 'calls')} UpdateMemberList.`,
+      round: 'Nodes call Gossip each round, and UpdateMemberList on news.',
+      removal: 'The article leaves that to selectRandomNode.',
+    },
     /** Why a node calls a member that it has given up. */
     stillCalled: {
       seed: (member: number): string =>

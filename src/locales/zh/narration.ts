@@ -69,7 +69,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       uncounted: (paused) => `${named(paused, '个节点')}已暂停，未计入。`,
       noGoodbye: '此协议不发送离开通知。',
       removed: (node, removed, others) =>
-        `${nodeName(node)} 已宕机，${number(others)} 个节点中有 ${number(removed)} 个已移除它的过期条目。`,
+        `${nodeName(node)} 已宕机，${number(others)} 个节点中有 ${number(removed)} 个已移除它的条目。`,
       resumed: (node, expired) =>
         `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是判定这些成员失效。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,

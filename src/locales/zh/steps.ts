@@ -141,6 +141,16 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
         `${names(from)} 从 ${names(sources)} 得知了新内容，于是把列表转发给 ${names(to)}`,
       onward: (nodes) => `这是新内容，所以 ${names(nodes)} 随即转发。`,
     },
+    original: {
+      gossip: (from, to) => `Gossip：${names(from)} 把列表发给 ${names(to)}`,
+      purpose: (from, to, sources) =>
+        `UpdateMemberList：${names(from)} 从 ${names(sources)} 得知更新后，把列表发给 ${names(to)}`,
+      took: (newer) =>
+        `Receive ${newer === 0 ? '没有发现较新的条目' : `合并了 ${number(newer)} 个较新的条目`}。`,
+      onward: (nodes) => `列表有更新，所以 ${names(nodes)} 调用 UpdateMemberList。`,
+      round: '节点每轮调用 Gossip，得知更新时调用 UpdateMemberList。',
+      removal: '原文把移除交给 selectRandomNode。',
+    },
     stillCalled: {
       seed: (member) => `这是在重试种子节点：${nodeName(member)} 虽已被判定失效，但也许还会恢复。`,
       reconnect: (member) => `${nodeName(member)} 虽已被判定失效，但节点会不时重试失效的成员。`,

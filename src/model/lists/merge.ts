@@ -8,6 +8,7 @@ import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { sendingStep } from '../../sim/trace/queries/sent-messages.ts'
 import { presenterFor } from '../presenters/registry.ts'
+import { sendingFunctionOf } from '../traced/relay.ts'
 import { changesBetween, messageRows, NO_CHANGES } from './changes.ts'
 import type { MemberLists, Merge } from './member-lists.ts'
 import { readMemberLists } from './rows.ts'
@@ -48,6 +49,7 @@ export function mergeOf(
   const sent = sending && readMemberLists(run, t, sentFrame(trace, sending[sendsFirst ? 'before' : 'after']))
   const unsent = sending && merged.table && readMemberLists(run, t, unsentFrame(trace, sending.before))
   const changes = isLost ? NO_CHANGES : changesBetween(old, merged, true)
+  const label = part ? t.steps.piggybacked : sendingFunctionOf(run, flight)
   const merge: Merge = {
     flight,
     isLost,
@@ -55,8 +57,8 @@ export function mergeOf(
     before: old,
     merged,
     changes,
-    kind: part ? t.steps.piggybacked : kindName(t.messageKinds, protocol.messageKinds[flight.kind]),
-    shortKind: part ? t.steps.piggybacked : shortKindName(t, protocol.messageKinds[flight.kind]),
+    kind: label ?? kindName(t.messageKinds, protocol.messageKinds[flight.kind]),
+    shortKind: label ?? shortKindName(t, protocol.messageKinds[flight.kind]),
     sent,
     sentChanges: sent && unsent ? changesBetween(unsent, sent) : NO_CHANGES,
     rows: entries && messageRows(old, to, entries),

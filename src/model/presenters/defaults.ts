@@ -3,6 +3,7 @@
  * it.
  */
 
+import { isOriginalSystem } from '../../session/original-system.ts'
 import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
 import { ABSENT, isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import { neighboursOf, topologyOf } from '../../sim/core/network/topology.ts'
@@ -122,6 +123,7 @@ export const DEFAULT_PRESENTER: Presenter = {
     const clock = isTimestamp(run.protocol) ? clockOf(node) : monotonicOf(node)
     return {
       text: (observers, members) => reason(observers, members, t.format.exactSeconds(timeoutMs)),
+      ...(isOriginalSystem(scenario) && { sequel: t.steps.original.removal }),
       ...(clock.at(tick) !== clockAt(tick, scenario.params) && { sequel: t.steps.wrongClock(node) }),
     }
   },
@@ -145,6 +147,7 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
   const ageMs = stampAges(run, frame)
   const isCounter = !isTimestamp(run.protocol)
   const stamp = isCounter ? 'heartbeat' : 'timestamp'
+  const removal = isOriginalSystem(run.schedule.scenario) ? rules.original(format.exactSeconds(failMs)) : null
   return {
     headings: {
       value: lists.stamps[run.protocol.stamp],
@@ -152,8 +155,8 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
       state: lists.timeLeft,
     },
     drains: true,
-    rule: t.node.entries.rule[stamp](format.duration(failMs)),
-    explanation: rules[stamp](format.exactSeconds(failMs)),
+    rule: removal ?? t.node.entries.rule[stamp](format.duration(failMs)),
+    explanation: removal ?? rules[stamp](format.exactSeconds(failMs)),
     summary: (_observer, { belief }) => ({
       reason: isFailed(belief) ? reasons.timedOut[stamp] : reasons.waits,
     }),

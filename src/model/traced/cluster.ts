@@ -3,6 +3,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { isOpeningRun, showsOpening } from '../../session/opening.ts'
+import { isOriginalSystem } from '../../session/original-system.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
 import { followedIn } from '../../session/topic/followed.ts'
@@ -26,6 +27,7 @@ import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { tracedNews } from './news.ts'
+import { relays } from './relay.ts'
 import { retriesSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
@@ -107,6 +109,8 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     calls: () => (isChoosing(run) ? [] : tracedCalls(run)),
     news: () => tracedNews(run, { focus, topicSides, checkVerdict: lists.checkVerdict }),
     isAboutFailure: () => isAboutFailure(run),
+    relays: relays(run, focus),
+    isOriginal: isOriginalSystem(run.schedule.scenario),
     retriesSeeds: () => retriesSeeds(run),
     describe(node) {
       const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)

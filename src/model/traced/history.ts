@@ -28,6 +28,7 @@ import { showsStamps } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
 import { furthestTickShown } from '../simulated/seen-events.ts'
+import { sendingFunctionOf } from './relay.ts'
 import { faultSpans } from './story/faults.ts'
 import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './story/options.ts'
 import { defaultRounds, raceRounds, silenceRounds } from './story/range.ts'
@@ -166,9 +167,13 @@ export function tracedHistory(
       },
       stepTo: (event) => stepTo(run, event),
       time,
-      kindName({ kind }) {
-        const declared = run.protocol.messageKinds[kind]
-        return t.spaceTime.shortKinds[declared?.name ?? ''] ?? kindName(t.messageKinds, declared)
+      kindName(arrow) {
+        const declared = run.protocol.messageKinds[arrow.kind]
+        return (
+          sendingFunctionOf(run, arrow) ??
+          t.spaceTime.shortKinds[declared?.name ?? ''] ??
+          kindName(t.messageKinds, declared)
+        )
       },
     },
   }

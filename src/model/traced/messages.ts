@@ -25,6 +25,7 @@ import { type Call, LOST_AT, type ShownMessage } from '../cluster.ts'
 import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { infectingMessagesOf } from '../simulated/followed.ts'
+import { learnedFrom, relays, sendingFunctionOf } from './relay.ts'
 import { isSeedRetry } from './seed-retries.ts'
 
 /** How long the marker of a lost message stays visible, in rounds. */
@@ -94,6 +95,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
       progress: shownProgress(flight, shownTick),
       loss: mark,
       isNews: loss === null && bringsNews(flight),
+      ...relayDetails(run, flight),
       rows() {
         const entries = contentOf(flight)
         return entries && messageRows(lists, to, entries)
@@ -101,6 +103,12 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
     })
   }
   return shown
+}
+
+/** These read the trace only when they are asked, which playback never does for all of its messages. */
+function relayDetails(run: Run, flight: InFlightMessage): Pick<ShownMessage, 'brings' | 'name'> {
+  if (!relays(run, flight.from)) return {}
+  return { brings: () => learnedFrom(run, flight), name: () => sendingFunctionOf(run, flight) }
 }
 
 /**
@@ -129,6 +137,7 @@ export function tracedCalls(run: Run): Call[] {
         progress: shownProgress(flight, shownTick),
         isLost: loss !== null && loss.tick < shownTick,
         isSeedRetry: isSeedRetry(run, flight),
+        ...relayDetails(run, flight),
       }
     })
 }

@@ -7,6 +7,7 @@ import { groups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
+import { isOriginalSystem } from '../../session/original-system.ts'
 import type { Run } from '../../session/session.ts'
 import { type Happening, isMessage, revives } from '../../session/steps/happenings.ts'
 import { faultEffectOn } from '../../session/steps/network-faults.ts'
@@ -20,7 +21,6 @@ import { LEFT } from '../../sim/core/records/event.ts'
 import type { Action } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
-import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { believedSidesOf } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import { describeHarmlessStep } from '../caption/harmless.ts'
@@ -28,6 +28,7 @@ import type { Merge } from '../lists/member-lists.ts'
 import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
+import { relaySourceOf, relays, sendingFunctionOf } from './relay.ts'
 import { whyStillCalled } from './seed-retries.ts'
 import { fateOf, quietReceivers, type StepReading, waitingIn } from './step.ts'
 
@@ -68,6 +69,11 @@ function runsScript({ schedule }: Run, node: number): boolean {
   return scriptForNode(schedule.scenario, node) !== undefined
 }
 
+/** The original system's captions name the article's functions. */
+function isOriginal({ schedule }: Run): boolean {
+  return isOriginalSystem(schedule.scenario)
+}
+
 /**
  * Describes the step's messages, with one sentence for each group that has the same outcome and the same
  * probe.
@@ -79,13 +85,13 @@ function describeMessages(context: Context): string[] {
   const onlyBringsStamp = ({ learned, changes, part }: Happening): boolean =>
     learned.includes(focus) && changes.every(({ member }) => member !== focus) && part?.probe.target !== focus
   const isBuiltIn = !happenings.some(({ node }) => runsScript(run, node))
-  if (isBuiltIn && happenings.length > 1 && happenings.every(onlyBringsStamp)) {
+  if (isBuiltIn && !isOriginal(run) && happenings.length > 1 && happenings.every(onlyBringsStamp)) {
     const [from, to] = [happenings.map(({ from }) => from), happenings.map(({ node }) => node)]
     return [t.steps.newerStamp(distinct(from), distinct(to), focus, stampName(run.protocol, t))]
   }
   const alike = groups(happenings, (message) => {
     const { prober, target } = message.part?.probe ?? {}
-    return `${fateOf(message, after)} ${prober} ${target}`
+    return `${fateOf(message, after)} ${prober} ${target} ${sendingFunctionOf(run, message.flight)}`
   })
   const sentences = alike.map(([, messages]) => {
     const to = distinct(messages.map(({ node }) => node))
@@ -108,8 +114,10 @@ function describePurpose({ run, t, merge }: Context, messages: readonly Happenin
   const to = distinct(messages.map((message) => message.node))
   const { part, flight, changes } = messages[0] as Happening
   if (part) return t.steps.roles[part.role](from, to, part.probe.prober, part.probe.target)
-  const sources = messages.flatMap((message) => relaySourceOf(run, message) ?? [])
-  if (sources.length === messages.length) return t.steps.relay.purpose(from, to, distinct(sources))
+  const sources = messages.flatMap(({ flight }) => (flight && relaySourceOf(run, flight)) ?? [])
+  const wording = isOriginal(run) ? t.steps.original : t.steps.relay
+  if (sources.length === messages.length) return wording.purpose(from, to, distinct(sources))
+  if (sendingFunctionOf(run, flight) === 'Gossip') return t.steps.original.gossip(from, to)
   const kind = protocol.messageKinds[flight?.kind ?? -1]
   const name =
     kind && !kind.isOwn ? presenterFor(protocol).purposeOf(kind.name, schedule.scenario.params) : ''
@@ -177,7 +185,8 @@ function describeWaiting(context: Context): string[] {
 /** Says that the receivers pass on what they have learned. */
 function explainRelay({ run, t, step }: Context): string[] {
   const informed = step.happenings.filter(({ node, learned }) => learned.length > 0 && relays(run, node))
-  return informed.length === 0 ? [] : [t.steps.relay.onward(distinct(informed.map(({ node }) => node)))]
+  const { onward } = isOriginal(run) ? t.steps.original : t.steps.relay
+  return informed.length === 0 ? [] : [onward(distinct(informed.map(({ node }) => node)))]
 }
 
 /** One would expect an ack from a suspect to clear it, so the caption says why it does not. */
@@ -219,8 +228,10 @@ function describeMerge(context: Context): string[] {
   if (!merge || merge.isLost || merge.rows === null) return []
   const { flight, rows, merged, changed, changes } = merge
   const { to } = flight
-  const took = (count: number): string =>
-    t.steps[runsScript(run, to) && count > 0 ? 'changed' : 'took'](to, count)
+  const took = (count: number): string => {
+    if (isOriginal(run)) return t.steps.original.took(count)
+    return t.steps[runsScript(run, to) && count > 0 ? 'changed' : 'took'](to, count)
+  }
   if (merged.drains) {
     // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
     const newer = rows.filter(({ isNew }) => isNew)
@@ -318,18 +329,4 @@ function describeRetries({ run, t, before }: Context, { node, tick, retries }: H
     sentences.push(steps.retries.ping(node, pinged, format.exactSeconds(Number(params.nodeTimeoutMs) / 2)))
   if (nacked.length > 0) sentences.push(steps.retries.nack(node, nacked))
   return sentences
-}
-
-/** Whether the node follows the built-in relay rule. A script may send for any reason. */
-function relays({ schedule: { scenario } }: Run, node: number): boolean {
-  return scenario.params.spread === 'relay' && scriptForNode(scenario, node) === undefined
-}
-
-/** Returns the node whose list made the sender relay this message; null if it is not known to be relayed. */
-function relaySourceOf(run: Run, { from, seq, flight }: Happening): number | null {
-  const { trace, protocol } = run
-  if (!flight || !relays(run, from) || protocol.messageKinds[flight.kind]?.name !== 'push') return null
-  const acts = actsOf(trace, Math.floor(flight.sentTick / trace.ticksPerRound))
-  const cause = acts.find(({ node, sent }) => node === from && sent.includes(originalSeq(seq)))
-  return cause?.kind === 'deliver' ? cause.from : null
 }

@@ -17,6 +17,7 @@ import type { MemberLists, Merge, RowChanges } from '../lists/member-lists.ts'
 import { mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
+import { sendingFunctionOf } from './relay.ts'
 
 /** A step, with the member lists just before and just after it. */
 export interface StepReading {
@@ -80,7 +81,9 @@ export function showStep(
   }
   const labelOf = ({ part, flight }: Happening): Pick<LabelledCall, 'label' | 'shortLabel'> => {
     const labels: Partial<Record<string, (prober: number, target: number) => string>> = t.steps.labels
-    const label = part && labels[part.role]?.(part.probe.prober, part.probe.target)
+    const label = part
+      ? labels[part.role]?.(part.probe.prober, part.probe.target)
+      : sendingFunctionOf(run, flight)
     const kind = run.protocol.messageKinds[flight?.kind ?? -1]
     return label ? { label } : { label: kindName(t.messageKinds, kind), shortLabel: shortKindName(t, kind) }
   }

@@ -105,6 +105,7 @@ function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; r
 
 function marksIn(input: SceneInput): string[] {
   const { cluster, level, messages, calls, kinds, speech } = input
+  const hasUsefulCalls = input.isThinned && calls.some(({ isSeedRetry }) => !isSeedRetry)
   const { deliveries = [], probe = [], lost = [] } = input.news ?? {}
   const { order, network, spread, step, merge, lists } = cluster
   const links = drawnLinks(input).flatMap(({ states }) => (states ? [states] : []))
@@ -118,7 +119,10 @@ function marksIn(input: SceneInput): string[] {
   const isShown = {
     probe: probe.length > 0,
     charted: chartedNode(input) !== null,
-    call: calls.length > 0 && !spread,
+    call: calls.length > 0 && !spread && !input.isThinned,
+    'useful call': hasUsefulCalls && level === 'table',
+    'focus call': hasUsefulCalls && level !== 'table',
+    spare: messages.some(({ isSpare, loss }) => isSpare && loss === null),
     'seed retry': calls.some(({ isSeedRetry }) => isSeedRetry),
     link: linkStates.has('alive'),
     'dead link': states.has('killed') || states.has('left'),
@@ -149,7 +153,7 @@ function marksIn(input: SceneInput): string[] {
       (step ? !step.isDelivery : calls.length > 0 && !spread && !cluster.isUntouched),
     struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),
     new: level === 'table' && messages.length > 0 && !input.isRoundOver && lists !== null,
-    news: messages.some(({ isNews }) => isNews),
+    news: messages.some(({ isNews, isSpare }) => isNews && !isSpare),
     message: messages.length > 0,
     stream: messages.some(({ isStream }) => isStream),
     'state lost':

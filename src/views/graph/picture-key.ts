@@ -33,6 +33,8 @@ function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readon
         : cluster.calls().some(({ isSeedRetry }) => isSeedRetry)
     if (hasRetries && !step) return [picture.seedRetries]
   }
+  // During a failure, the rule takes this place.
+  if (cluster.isOriginal && !step) return [cluster.isFocusInTrouble ? '' : t.steps.original.round]
   const isPurple = (node: number): boolean =>
     node !== metric.centre && cluster.observes(node) && metric.shade(node) > 0
   const { topology, position, hasRounds, detectsFailures } = cluster

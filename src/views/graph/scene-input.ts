@@ -25,6 +25,7 @@ import { centreRadius, type FitOptions, type Geometry } from './layout/fit.ts'
 import type { Layout, LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Viewport } from './layout/projection.ts'
+import { type Drawn, withSparesThinned } from './spare-messages.ts'
 import type { Speech } from './speech.ts'
 import { clusterDuring, type Progress } from './transitions.ts'
 import { type Wall, wallsOf } from './walls.ts'
@@ -64,8 +65,10 @@ export interface SceneInput extends Staging, SceneContext {
   readonly observer: number | null
   /** The member of the observer–member pair that the user has selected, for example in the matrix. */
   readonly asked: number | null
-  readonly messages: readonly ShownMessage[]
+  readonly messages: readonly Drawn<ShownMessage>[]
   readonly calls: readonly Call[]
+  /** Whether only the calls and messages that bring something newer are drawn in full. */
+  readonly isThinned: boolean
   /** The messages that explain the beliefs. Where they are drawn, they take the place of the calls. */
   readonly news: News | null
   readonly walls: readonly Wall[]
@@ -102,8 +105,11 @@ export function sceneInputOf(
   const news = showsNews(cluster, staging, observer) ? shownNews(cluster, staging, muted) : null
   const own = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
-  const shown = <Item extends Call | ShownMessage>(items: readonly Item[]): readonly Item[] => {
+  const isThinned = cluster.relays === true && motion === 'still' && !spread
+  const shown = <Item extends Call | ShownMessage>(items: readonly Item[]): readonly Drawn<Item>[] => {
     const visible = items.filter(({ kind }) => !muted.kinds.has(kind ?? -1))
+    if (isThinned)
+      return withSparesThinned(visible, (member) => staging.level === 'table' || member === cluster.focus)
     if (showsAll && visible.length <= MAX_MESSAGES) return visible
     // A storm fills its links from end to end.
     if (isStorm(run.simulation)) return sampleEvenly(visible)
@@ -154,7 +160,11 @@ export function sceneInputOf(
     observer: hasMembers ? ifDrawn(observer) : null,
     asked: hasMembers ? ifDrawn(pair?.subject) : null,
     messages: step ? [] : shown(cluster.messages().filter(isMessageShown)).map(tinted),
-    calls: step || isCrowded || news ? [] : shown(cluster.calls().filter(isCallShown)),
+    calls:
+      step || isCrowded || news
+        ? []
+        : shown(cluster.calls().filter(isCallShown)).filter(({ isSpare }) => !isSpare),
+    isThinned,
     news,
     walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,

@@ -9,6 +9,7 @@ import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { beliefsShown } from '../../model/simulated/beliefs.ts'
 import type { Run } from '../../session/session.ts'
+import { topicOf } from '../../session/topic/topic.ts'
 import {
   beliefName,
   DEAD,
@@ -60,6 +61,9 @@ export function legendItems(
     { name: 'rounds', sign: LEGEND_SYMBOLS.rounds, text: t.picture.following.legend.rounds },
     ...newsItems(t),
     { name: 'call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.call },
+    { name: 'useful call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.usefulCall },
+    { name: 'focus call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.focusCall(topicOf(run).member) },
+    { name: 'spare', sign: arrowSymbol(PLAIN_ARROW, 'line'), text: t.picture.legend.spare },
     { name: 'seed retry', sign: LEGEND_SYMBOLS.seedRetry, text: t.picture.legend.seedRetry },
     ...linkItems(run, t),
     ...listItems(run, t),

@@ -8,6 +8,7 @@ import { messageRows } from '../../model/lists/changes.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { recentFlights } from '../../model/simulated/messages-in-flight.ts'
+import { sendingFunctionOf } from '../../model/traced/relay.ts'
 import { useLive } from '../../model/use-run.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
@@ -33,7 +34,7 @@ export function MessageContent({ run: handle, from, seq }: Props) {
   const rows = entries && messageRows(lists, flight.to, entries)
   const isScripted = scriptForNode(run.schedule.scenario, from) !== undefined
   const receiver = nodeName(flight.to)
-  const kind = kindName(t.messageKinds, protocol.messageKinds[flight.kind])
+  const kind = sendingFunctionOf(run, flight) ?? kindName(t.messageKinds, protocol.messageKinds[flight.kind])
   const agoMs = clockAt(frame.tick, runTimeBase(run)) - clockAt(flight.sentTick, runTimeBase(run))
   return (
     <section className="message-content">

@@ -232,7 +232,7 @@ describe.each(someOf(WORKER_REGISTRY.protocols.filter(detectsFailures), 3).map((
           () => [count(SUSPECT), count(DEAD)],
         ],
         [/^n3 is down, and (\d) of 5 nodes presumes? it dead\.$/, () => [count(STALE, DEAD, REMOVED)]],
-        [/^n3 is down, and (\d) of 5 nodes ha\w+ removed its stale entry\.$/, () => [count(REMOVED)]],
+        [/^n3 is down, and (\d) of 5 nodes ha\w+ removed its entry\.$/, () => [count(REMOVED)]],
       ]
       for (let tick = 5; tick < 600; tick += 5) {
         await drawAt(run, tick)
@@ -242,9 +242,7 @@ describe.each(someOf(WORKER_REGISTRY.protocols.filter(detectsFailures), 3).map((
         expect(pattern?.exec(text)?.slice(1).map(Number), text).toEqual(expected?.())
       }
       expect(count(STALE, DEAD, REMOVED)).toBe(5)
-      expect(readTracedCluster(run, en).caption().text).toMatch(
-        /(presume it dead|removed its stale entry)\.$/,
-      )
+      expect(readTracedCluster(run, en).caption().text).toMatch(/(presume it dead|removed its entry)\.$/)
     })
   },
 )

@@ -5,6 +5,7 @@ import { useId } from 'react'
 import { kindName } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
+import { sendingFunctionOf } from '../../../model/traced/relay.ts'
 import { useLive } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
@@ -96,7 +97,8 @@ export function TargetPicker({ run: handle, context, target, choose }: Props) {
               {messages.map((flight) => (
                 <option key={`${flight.from} ${flight.seq}`} value={`${flight.from} ${flight.seq}`}>
                   {pick.messageOf(
-                    kindName(t.messageKinds, run.protocol.messageKinds[flight.kind]),
+                    sendingFunctionOf(run, flight) ??
+                      kindName(t.messageKinds, run.protocol.messageKinds[flight.kind]),
                     flight.from,
                     flight.to,
                     timeLeft(dueAt(flight, run.shownTick)),

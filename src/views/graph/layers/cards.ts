@@ -37,8 +37,8 @@ function cardOf({ t }: SceneInput, message: ShownMessage, heading: string): Mess
   return messageCard({ heading, lines, note, ink: message.isNews ? 'follow' : 'ink' })
 }
 
-function kindOf({ kinds }: SceneInput, { kind }: ShownMessage): string {
-  return kinds[kind ?? -1]?.name ?? ''
+function kindOf({ kinds }: SceneInput, { kind, name }: ShownMessage): string {
+  return name?.() ?? kinds[kind ?? -1]?.name ?? ''
 }
 
 /** Places the card of the message under the pointer, as an array of at most one. */

@@ -120,15 +120,23 @@ const TRAIL = 24
  * cue.
  */
 const NEWS_SIZE = 1.25
+const SPARE_SIZE = 0.7
 
 export function messageShapes(input: SceneInput): Shape[] {
   const { messages, calls, kinds, cluster, compared, speech, viewport } = input
   const size = arrowSize(input)
   const trails = new Map<Ink, number[]>()
   const heads: Shape[] = []
+  const spares: Shape[] = []
   for (const message of messages) {
     const { heading, ...at } = messagePosition(input, message)
     const { kind, loss, isNews, isStream, progress } = message
+    const arrow = kinds[kind ?? -1]?.arrow ?? PLAIN_ARROW
+    if (message.isSpare && !isPointed(input, message)) {
+      if (loss === null) spares.push(...arrowShapes(arrow, at, heading, SPARE_SIZE * size, 'line'))
+      else if (!endsAtStoppedNode(input, message)) spares.push(lossMark(at, SPARE_SIZE * size, 0.5 * loss))
+      continue
+    }
     const tail = moved(at, heading, -TRAIL * Math.min(1, 8 * progress))
     if (loss !== null) {
       if (endsAtStoppedNode(input, message)) continue
@@ -145,7 +153,6 @@ export function messageShapes(input: SceneInput): Shape[] {
     for (const aside of isStream ? [-0.35 * size, 0.35 * size] : [0])
       for (const { x, y } of [tail, at]) points.push(x - heading.y * aside, y + heading.x * aside)
     if (compared?.lacks(message) || isPointed(input, message)) heads.push(disc(at, 1.7 * size, null, 'ink'))
-    const arrow = kinds[kind ?? -1]?.arrow ?? PLAIN_ARROW
     heads.push(...arrowShapes(arrow, at, heading, isNews ? NEWS_SIZE * size : size, ink))
   }
   const width = size < 6 ? 1 : 0.2 * size
@@ -159,6 +166,7 @@ export function messageShapes(input: SceneInput): Shape[] {
   const draw = (alike: readonly Call[]): Shape[] =>
     callShapes(input, alike, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
   return [
+    ...spares,
     ...draw(calls.filter(({ isSeedRetry }) => !isSeedRetry)),
     ...draw(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
     ...lines,

@@ -1,0 +1,51 @@
+/** Reads from the trace why a node sent a list under the relay rule, and what that list was worth to its receiver. */
+import { isOriginalSystem } from '../../session/original-system.ts'
+import type { Run } from '../../session/session.ts'
+import { perObject } from '../../sim/core/per-object.ts'
+import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
+import { type Act, actsOf } from '../../sim/trace/queries/acts.ts'
+import { dueAt, type InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
+import { originalSeq } from '../../sim/trace/reader.ts'
+
+type SentMessage = Pick<InFlightMessage, 'from' | 'seq' | 'kind' | 'sentTick'>
+
+/** Whether the node follows the built-in relay rule. A script may send for any reason. */
+export function relays({ schedule: { scenario } }: Run, node: number): boolean {
+  return scenario.params.spread === 'relay' && scriptForNode(scenario, node) === undefined
+}
+
+function actsAround({ trace }: Run, tick: number): readonly Act[] {
+  return actsOf(trace, Math.floor(tick / trace.ticksPerRound))
+}
+
+/** Returns the wake or the delivery in which a message was sent; undefined if its round is not in memory. */
+function causeOf(run: Run, { from, seq, sentTick }: SentMessage): Act | undefined {
+  return actsAround(run, sentTick).find(({ node, sent }) => node === from && sent.includes(originalSeq(seq)))
+}
+
+/** Returns the node whose list made the sender relay this message; null if it is not known to be relayed. */
+export function relaySourceOf(run: Run, message: SentMessage): number | null {
+  if (!relays(run, message.from) || run.protocol.messageKinds[message.kind]?.name !== 'push') return null
+  const cause = causeOf(run, message)
+  return cause?.kind === 'deliver' ? cause.from : null
+}
+
+/**
+ * In the original system, returns the article's function that sent a message. Both send the same kind of message,
+ * because a kind of its own would change the runs' digests.
+ */
+export function sendingFunctionOf(run: Run, message: SentMessage | undefined): string | undefined {
+  const cause = message && isOriginalSystem(run.schedule.scenario) ? causeOf(run, message) : undefined
+  return cause && (cause.kind === 'deliver' ? 'UpdateMemberList' : 'Gossip')
+}
+
+const deliveriesIn = perObject(
+  (acts: readonly Act[]) =>
+    new Map(acts.filter(({ kind }) => kind === 'deliver').map((act) => [`${act.from} ${act.seq}`, act])),
+)
+
+/** Returns the members for which the receiver takes a newer timestamp from a message, when that arrives on time. */
+export function learnedFrom(run: Run, flight: InFlightMessage): readonly number[] {
+  const acts = actsAround(run, dueAt(flight, Number.POSITIVE_INFINITY))
+  return deliveriesIn(acts).get(`${flight.from} ${flight.seq}`)?.learned ?? []
+}
