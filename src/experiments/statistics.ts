@@ -40,8 +40,8 @@ export interface ConfidenceInterval {
 /** The 95 % quantile of the normal distribution. */
 const Z = 1.6448536269514722
 /**
- * The rule of three: an event seen in none of N trials has a rate below 3/N with 95 % confidence (Hanley and
- * Lippman-Hand 1983).
+ * The rule of three: if none of N trials had an event, fewer than 3/N of all trials have one, with 95 % confidence
+ * (Hanley and Lippman-Hand 1983). That does not bound the mean count, since one trial may have a burst of any size.
  */
 const RULE_OF_THREE = 3
 

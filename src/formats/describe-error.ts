@@ -3,6 +3,7 @@
  * JSON keys.
  */
 import { enAdvice, enFileErrors } from '../locales/en/file-errors.ts'
+import { enFindings } from '../locales/en/findings.ts'
 import { createFormat } from '../locales/format.ts'
 import { showControls } from '../sim/core/input/control-characters.ts'
 import { stepsOf } from '../sim/core/input/input-path.ts'
@@ -35,7 +36,7 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
   'plan-too-large': ({ maximum }) =>
     `The actions and scripts of all cells together are longer than the limit of ${maximum} characters.`,
   'needs-members': ({ name, protocol, choices }) =>
-    `The measure "${name}" does not apply to ${protocol}. Choose another protocol, or a measure that does: ${choices}.`,
+    `The measure "${name}" does not apply to ${protocol}. ${enFindings(createFormat('en')).needs[String(name)]} Choose another protocol, or a measure that does: ${choices}.`,
   'too-large-for-protocol': ({ maximum }) => `This protocol runs with at most ${maximum} nodes.`,
   'too-large-for-script': ({ maximum }) => `A script runs with at most ${maximum} nodes.`,
   'too-large-for-relay': ({ maximum }) =>

@@ -9,6 +9,7 @@ import {
   planText,
   readPlan,
   type SweepPlan,
+  unsuitedWarnings,
 } from '../experiments/sweep/plan.ts'
 import { LOSS } from '../sim/core/actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
@@ -80,6 +81,8 @@ export function readWrittenPlan(field: Field, registry: Registry, rules?: number
   const hasChanged = ({ scenario }: Cell): boolean =>
     declarationNamed(scenario.protocol)?.presets?.some(({ former }) => former?.(FORMER_EDITION)) ?? false
   if (edition === undefined && written.plan.cells.some(hasChanged)) warnOfFormerPlan(field, written, registry)
+  for (const { code, values } of unsuitedWarnings(written.plan, registry))
+    warn(fieldNamed(field, 'measure'), code, values)
   return written
 }
 

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { CODE_REFERENCE } from '../../src/locales/code-reference.ts'
+import { findingsIn } from '../../src/locales/findings.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { ORIGINAL_TEXTS } from '../../src/locales/original.ts'
@@ -21,6 +22,7 @@ const allMessages = async (language) => ({
   ...(await loadMessages(language)),
   lazy: {
     challenges: CHALLENGE_TEXTS[language],
+    findings: findingsIn(await loadMessages(language)),
     reference: CODE_REFERENCE[language],
     original: ORIGINAL_TEXTS[language],
   },

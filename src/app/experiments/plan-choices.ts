@@ -1,15 +1,26 @@
 /** What the experiment form offers for a draft: measures, settings to vary, and their values. */
 
+import type { Measure } from '../../experiments/sweep/measure.ts'
 import { MEASURES } from '../../experiments/sweep/measures.ts'
-import { type Axis, CLUSTER } from '../../experiments/sweep/plan.ts'
+import { type Axis, CLUSTER, readPlan } from '../../experiments/sweep/plan.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
+import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario } from '../../sim/core/scenario.ts'
 import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
 import { nodeCountParameter, SEED } from '../playground/settings/settings-draft.ts'
 import { commonParameters, type DraftCell, draftCellsOf } from './draft-cluster.ts'
-import { type AxisKey, axesOf, clusterNamesOf, clusterOf, type PlanDraft, sizesAround } from './plan-draft.ts'
+import {
+  type AxisKey,
+  axesOf,
+  clusterNamesOf,
+  clusterOf,
+  type PlanDraft,
+  planOfDraft,
+  sizesAround,
+  varies,
+  withAxis,
+} from './plan-draft.ts'
 
 /** A draft and what its choices depend on. */
 export interface DraftContext {
@@ -29,20 +40,32 @@ export function draftContextOf(draft: PlanDraft, original: PlanDraft, registry: 
   return { draft, original, cells, registry }
 }
 
+/** A measure must suit every cluster, except those of a protocol axis, which `withMeasure` unticks. */
 export function offeredMeasures({ draft, original, cells }: DraftContext): readonly string[] {
-  return MEASURES.filter(
-    ({ name, accepts, isOffered }) =>
-      [draft.measure, original.measure].includes(name) ||
-      (cells.every(({ protocol }) => accepts(protocol)) &&
-        cells.some(({ protocol }) => isOffered?.(protocol) ?? true)),
-  ).map(({ name }) => name)
+  return MEASURES.filter(({ name, appliesTo, isUnlisted }) => {
+    const suited = cells.filter(({ protocol }) => appliesTo(protocol)).length
+    const suits = varies(draft, PROTOCOL) ? suited > 0 : suited === cells.length
+    return [draft.measure, original.measure].includes(name) || (suits && !isUnlisted)
+  }).map(({ name }) => name)
 }
 
-/** Whether the measure is one that the form offers for some protocols, but for none of the draft's. */
-export function isMeasureUnsuited({ draft, cells, registry }: DraftContext): boolean {
-  const isOffered = MEASURES.find(({ name }) => name === draft.measure)?.isOffered
-  if (!isOffered || !registry.protocols.some(isOffered)) return false
-  return !cells.some(({ protocol }) => isOffered(protocol))
+export function measureOf(draft: PlanDraft): Measure | undefined {
+  return MEASURES.find(({ name }) => name === draft.measure)
+}
+
+/** Changes the measure, and takes the protocols to which it does not apply off their axis, unless that leaves none. */
+export function withMeasure({ draft, registry }: DraftContext, measure: string): PlanDraft {
+  const changed = { ...draft, measure }
+  const suited = suitedProtocols(changed, registry).map(({ name }) => name)
+  const pruned = (axis: Axis): Axis => {
+    const values = axis.values.filter((value) => suited.includes(String(value)))
+    return axis.name === PROTOCOL && values.length > 0 ? { ...axis, values } : axis
+  }
+  return { ...changed, across: pruned(draft.across), lines: draft.lines && pruned(draft.lines) }
+}
+
+function suitedProtocols(draft: PlanDraft, { protocols }: Registry): readonly Declaration[] {
+  return protocols.filter((protocol) => measureOf(draft)?.appliesTo(protocol))
 }
 
 /** Returns the settings that an axis can vary. The horizontal one is for numbers. */
@@ -51,7 +74,10 @@ export function offeredAxes(context: DraftContext, key: AxisKey): readonly strin
   const parameters = [nodeCountParameter(registry.maximumNodes), LOSS, ...commonParameters(cells)]
   const names = parameters.filter(({ kind }) => key === 'lines' || kind === 'number').map(({ name }) => name)
   const hasScript = clusterNamesOf(draft).some((name) => clusterOf(draft, name).code !== undefined)
-  const isComparable = !hasScript && cells.every(({ protocol }) => protocol.holds.kind !== 'partial-view')
+  const isComparable =
+    !hasScript &&
+    Boolean(knownChoices(context, PROTOCOL)?.length) &&
+    cells.every(({ protocol }) => protocol.holds.kind !== 'partial-view')
   const whole = key === 'lines' && [isComparable && PROTOCOL, presetsOf(context).length > 1 && PRESET]
   const other = draft[key === 'lines' ? 'across' : 'lines']?.name
   const offered = [...(whole || []), ...names, original[key]?.name].filter((name) => name !== other)
@@ -86,14 +112,28 @@ function knownChoices(context: DraftContext, name: string): readonly ParameterVa
   const { draft, registry } = context
   if (name === CLUSTER) return Object.keys(draft.clusters ?? {})
   if (name === PRESET) return presetsOf(context)
-  if (name === PROTOCOL) return registry.protocols.filter(detectsFailures).map((protocol) => protocol.name)
+  if (name === PROTOCOL)
+    return suitedProtocols(draft, registry)
+      .filter(detectsFailures)
+      .map((protocol) => protocol.name)
   const parameter = parameterNamed(context, name)
   if (parameter?.kind === 'choice') return parameter.choices
   return parameter?.kind === 'switch' ? [false, true] : null
 }
 
-/** Returns an axis with its first values: the original plan's, all choices, or numbers around the present one. */
-export function suggestAxis(context: DraftContext, name: string): Axis {
+/** Returns an axis with its first values. It leaves out those that the plan's other settings rule out. */
+export function suggestAxis(context: DraftContext, key: AxisKey, name: string): Axis {
+  const { draft, registry } = context
+  const axis = usualAxis(context, name)
+  const values = axis.values.filter(
+    (value) => readPlan(planOfDraft(withAxis(draft, key, { name, values: [value] }, registry)), registry).ok,
+  )
+  // If no value works, the mistake is in another field.
+  return values.length > 0 ? { name, values } : axis
+}
+
+/** Returns the original plan's values, all choices, or numbers around the present one. */
+function usualAxis(context: DraftContext, name: string): Axis {
   const { draft, original, cells, registry } = context
   const earlier = name !== CLUSTER && axesOf(original).find((axis) => axis.name === name)
   if (earlier) return earlier

@@ -4,7 +4,7 @@
  */
 
 import type { Measure } from '../../experiments/sweep/measure.ts'
-import { MEASURES } from '../../experiments/sweep/measures.ts'
+import { measuresFor } from '../../experiments/sweep/measures.ts'
 import { type Axis, CLUSTER } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
@@ -44,8 +44,7 @@ export interface PageCluster {
 
 /** Returns the measures that apply to a cluster. */
 export function applicableMeasures({ scenario, registry }: PageCluster): readonly Measure[] {
-  const protocol = scenarioDeclaration(scenario, registry)
-  return MEASURES.filter((measure) => measure.accepts(protocol) && (measure.isOffered?.(protocol) ?? true))
+  return measuresFor(scenarioDeclaration(scenario, registry))
 }
 
 /** Returns the plan with which a new experiment starts. Scheduled actions are dropped, except constant loss. */

@@ -1,13 +1,15 @@
 /** The sentences that sum up a sweep's results. */
-import { type BlockResult, measuredOutcomes } from '../../experiments/sweep/block.ts'
-import { differenceOf, MIN_RUNS, type Pair, pairsOf } from '../../experiments/sweep/difference.ts'
+import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import { comparableRow, type Row, sweepRows } from '../../experiments/sweep/table.ts'
+import { comparableRow, countsEvents, type Row, sweepRows } from '../../experiments/sweep/table.ts'
+import { comparedCells, isClear, judgeCells } from '../../experiments/sweep/verdict.ts'
+import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import { SUSPECT } from '../../sim/core/members/belief.ts'
 import { declarationNamed } from '../../sim/protocols/registry.ts'
-import { cellLabel, cellsLabel, formatOutcome, outcomeTitle, valuesLabel } from './axis-labels.ts'
+import { cellLabel, cellsLabel, formatOutcome, outcomeTitle } from './axis-labels.ts'
+import { describeVerdict } from './describe-verdict.ts'
 
 type Centre = 'mean' | 'p50'
 
@@ -22,11 +24,23 @@ export interface ShownResults {
 /** Up to this many cells are each named with their value. More are given as a range. */
 const MAX_LISTED = 3
 
+/** Returns an outcome's rows. Runs without any event say nothing about the size of a burst, so they get no interval. */
 export function rowsOf(
   { plan, found }: Pick<ShownResults, 'plan' | 'found'>,
   outcome: string,
 ): readonly Row[] {
-  return sweepRows(plan, found, [outcome]).map(comparableRow)
+  return sweepRows(plan, found, [outcome])
+    .map(comparableRow)
+    .map((row) => (row.mean === 0 ? { ...row, low: null, high: null } : row))
+}
+
+/** Returns the number of a cell's runs that had any event, or null if the outcome counts no events. */
+export function runsWithEvents(
+  { plan, found }: Pick<ShownResults, 'plan' | 'found'>,
+  outcome: string,
+  cell: number,
+): number | null {
+  return countsEvents(plan, outcome) ? valuesByTrial(found, cell, outcome).filter(Boolean).length : null
 }
 
 /**
@@ -37,15 +51,17 @@ export function summarizeResults(shown: ShownResults, t: Messages, answer?: stri
   const { plan, outcome, centre } = shown
   const paragraphOf = (name: string): string => {
     const rows = rowsOf(shown, name)
-    const verdict = describeDifference(plan, rows, t)
     const { happened, trials } = totalsOf(rows)
-    const isOwn = name === outcome
-    const title = outcomeTitle(name, rows[0]?.unit === 'ms' ? undefined : rows[0]?.unit, t)
-    const values = (isOwn && answer) || describeValues(plan, rows, isOwn ? centre : 'mean', t)
     const leftOut =
-      happened > 0 && happened < trials && t.measure.unfinished(trials - happened, trials, MAX_TRIAL_ROUNDS)
-    const text = [verdict, values, leftOut].filter(Boolean).join(t.steps.space)
-    return isOwn && answer ? text : t.compare.is(title, text)
+      happened > 0 && happened < trials
+        ? [t.measure.unfinished(trials - happened, trials, MAX_TRIAL_ROUNDS)]
+        : []
+    if (name === outcome && answer) return [answer, ...leftOut].join(t.steps.space)
+    const { sentences, namesOutcome } = describeVerdict(shown, rows, t)
+    const unit = rows[0]?.unit === 'ms' ? undefined : rows[0]?.unit
+    const statistic = { centre: name === outcome ? centre : 'mean', unit: namesOutcome ? unit : undefined }
+    const text = [...sentences, ...describeValues(shown, rows, statistic, t), ...leftOut].join(t.steps.space)
+    return namesOutcome ? text : t.compare.is(outcomeTitle(name, unit, t), text)
   }
   const accused = wrongEntriesWhereAccused(shown)
   const share = Math.min(...accused.map(({ mean }) => Number(mean)))
@@ -71,8 +87,9 @@ function companionsOf(shown: ShownResults, t: Messages): readonly string[] {
   const { plan, found, outcome } = shown
   const measured = measuredOutcomes(plan, found)
   if (plan.measure.name === 'weighing') {
-    const costs = pairsOf(plan, rowsOf(shown, 'bytes')).some(
-      (pair) => differenceOf(pair) === 'means' && !lookAlike(pair, t),
+    const bytes = rowsOf(shown, 'bytes').map(({ unit, mean }) => formatOutcome(unit, Number(mean), t))
+    const costs = comparedCells(plan).some(
+      ([one, other]) => bytes[one] !== bytes[other] && isClear(judgeCells(shown, 'bytes', one, other)),
     )
     return ['allDetected', 'falsePositives', ...(costs ? ['bytes'] : [])].filter(
       (name) => name !== outcome && measured.includes(name),
@@ -108,53 +125,70 @@ function caveatsOf(shown: ShownResults, t: Messages): readonly string[] {
   return suspect ? [t.measure.suspicionsNotCounted] : []
 }
 
-/** Whether two means are the same once they are rounded for display. */
-function lookAlike(pair: Pair, t: Messages): boolean {
-  return new Set(pair.map(({ unit, mean }) => formatOutcome(unit, Number(mean), t))).size === 1
-}
-
-/** Says whether two lines or two cells differ by more than chance. Empty for any other plan. */
-function describeDifference(plan: SweepPlan, rows: readonly Row[], t: Messages): string {
-  const { difference } = t.measure
-  const pairs = pairsOf(plan, rows)
-  const kinds = pairs.map(differenceOf)
-  const apart = pairs.filter((_, at) => kinds[at] === 'means' || kinds[at] === 'finished')
-  if (pairs.length === 0) return ''
-  if (kinds.includes('too-few-runs')) return difference.tooFew(MIN_RUNS)
-  if (apart.length === 0) return difference.unclear
-  if (pairs.length === 1 && kinds[0] === 'finished') {
-    const counts = rows.map((row) =>
-      t.measure.valueAt(t.measure.someRuns(row.happened, row.trials), cellLabel(plan, row, t)),
-    )
-    return difference.finished(t.format.list(counts))
-  }
-  if (pairs.length === 1) return apart.some((pair) => lookAlike(pair, t)) ? difference.tiny : difference.clear
-  if (apart.length === pairs.length) return difference.everywhere
-  const places = apart.map(([{ across }]) => across)
-  return difference.somewhere(valuesLabel(plan, plan.across.name, places, t))
+/** The statistic to state, and its unit unless a title before it has that. */
+interface Statistic {
+  readonly centre: Centre
+  readonly unit: Row['unit'] | undefined
 }
 
 /** States a few cells' values, or the lowest and the highest of many, each with its cell. */
-function describeValues(plan: SweepPlan, rows: readonly Row[], centre: Centre, t: Messages): string {
+function describeValues(
+  shown: ShownResults,
+  rows: readonly Row[],
+  { centre, unit }: Statistic,
+  t: Messages,
+): readonly string[] {
+  const { plan } = shown
   const { measure, format } = t
   const finished = rows.filter(({ happened }) => happened > 0)
   const sorted = [...finished].sort((a, b) => Number(a[centre]) - Number(b[centre]))
   const [lowest, highest] = [sorted[0], sorted.at(-1)]
-  if (!lowest || !highest) return measure.never
+  if (!lowest || !highest) return [measure.never]
+  if (highest.mean === 0 && countsEvents(plan, highest.outcome)) {
+    const { happenedIn, runs } = findingsIn(t)
+    return [happenedIn([runs(0, totalsOf(rows).happened)])]
+  }
   const figureOf = (row: Row): string => formatOutcome(row.unit, Number(row[centre]), t)
   const named = (row: Row): string => measure.valueAt(figureOf(row), cellLabel(plan, row, t))
-  const statistic = measure.centres[centre]
+  const label = unit && measure.units[unit]
+  const statistic = label ? measure.valueAt(measure.centres[centre], label) : measure.centres[centre]
+  const listed = finished.length <= MAX_LISTED ? finished : [lowest, highest]
+  const stated = (values: string): readonly string[] => [values, ...describeEvents(shown, rows, listed, t)]
   if (figureOf(lowest) !== figureOf(highest))
-    return finished.length <= MAX_LISTED
-      ? measure.valueIs(statistic, format.list(finished.map(named)))
-      : measure.valueRanges(statistic, named(lowest), named(highest))
-  if (finished.length === 2 && rows.length === 2) return measure.bothAre(statistic, figureOf(lowest))
+    return stated(
+      listed === finished
+        ? measure.valueIs(statistic, format.list(finished.map(named)))
+        : measure.valueRanges(statistic, named(lowest), named(highest)),
+    )
+  if (finished.length === 2 && rows.length === 2) return stated(measure.bothAre(statistic, figureOf(lowest)))
   // A value without a name would also speak for the cells that never finished.
   const places = format.list(finished.map((row) => cellLabel(plan, row, t)))
-  return measure.valueIs(
-    statistic,
-    finished.length < rows.length ? measure.valueAt(figureOf(lowest), places) : figureOf(lowest),
+  return stated(
+    measure.valueIs(
+      statistic,
+      finished.length < rows.length ? measure.valueAt(figureOf(lowest), places) : figureOf(lowest),
+    ),
   )
+}
+
+/** One burst can make a whole mean, so this says how many runs of the listed cells had an event, unless most did. */
+function describeEvents(
+  shown: ShownResults,
+  rows: readonly Row[],
+  listed: readonly Row[],
+  t: Messages,
+): readonly string[] {
+  const { happenedIn, runs } = findingsIn(t)
+  const counts = listed.map((row) => ({
+    row,
+    count: runsWithEvents(shown, row.outcome, rows.indexOf(row)) ?? row.happened,
+  }))
+  if (counts.every(({ row, count }) => count > row.happened / 2)) return []
+  const texts = counts.map(({ row, count }) => {
+    const text = runs(count, row.happened)
+    return rows.length > 1 ? t.measure.valueAt(text, cellLabel(shown.plan, row, t)) : text
+  })
+  return [happenedIn(texts)]
 }
 
 /** Spells out a few cells' confidence intervals, which are often too narrow to see in the chart. */
@@ -179,7 +213,6 @@ const MOSTLY_ACCUSED = 25
 export function wrongEntriesWhereAccused(shown: Omit<ShownResults, 'centre'>): readonly Row[] {
   if (shown.plan.measure.name !== 'calm' || !ACCUSATIONS.includes(shown.outcome)) return []
   const [wrong, alarms] = [rowsOf(shown, 'falsePairs'), rowsOf(shown, 'falseAlarms')]
-  const isBelow = (one?: Row, other?: Row): boolean => Number(one?.high ?? Number.NaN) < Number(other?.low)
   const verdicts = rowsOf(shown, 'falsePositives')
   const { across } = shown.plan
   return wrong.filter((row, cell) => {
@@ -188,7 +221,11 @@ export function wrongEntriesWhereAccused(shown: Omit<ShownResults, 'centre'>): r
     const first = cell - (cell % across.values.length)
     const isInverted = (): boolean =>
       across.values.some(
-        (_, at) => isBelow(wrong[first + at], row) && isBelow(alarms[cell], alarms[first + at]),
+        (_, at) =>
+          Number(wrong[first + at]?.mean) < Number(row.mean) &&
+          Number(alarms[first + at]?.mean) > Number(alarms[cell]?.mean) &&
+          judgeCells(shown, 'falsePairs', first + at, cell).kind === 'higher' &&
+          judgeCells(shown, 'falseAlarms', first + at, cell).kind === 'lower',
       )
     return Number(row.mean) >= MOSTLY_ACCUSED || (Number(row.mean) >= 1 && isInverted())
   })

@@ -2,17 +2,27 @@
 import { type BlockResult, measuredOutcomes } from '../../experiments/sweep/block.ts'
 import { isFigure } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { declarationNamed } from '../../sim/protocols/registry.ts'
 
 /** What the timeout advisor reads from `weighing`. Their meaning depends on the protocol, so lines could not be compared. */
 const ADVISOR_OUTCOMES = ['noticed', 'falseDeaths', 'pausedDeaths']
+
+/** Always 0 in a protocol that detects no failures, which would look like a good result. */
+const WRONG_BELIEFS = ['falsePositives', 'falseAlarms', 'falseDeaths', 'falsePairs']
 
 /** Returns the outcomes to choose from. The first is the playground's figure, if the results have it. */
 export function shownOutcomes(plan: SweepPlan, found: readonly BlockResult[]): readonly string[] {
   const { measure, cells } = plan
   const hasPause = cells.some(({ scenario }) => scenario.actions.some(({ kind }) => kind === 'freeze'))
+  const detects = cells.some(({ scenario }) => {
+    const protocol = declarationNamed(scenario.protocol)
+    return !protocol || detectsFailures(protocol)
+  })
   const hidden = [
     ...Object.values(measure.baselines ?? {}),
     ...(measure.name === 'weighing' ? ADVISOR_OUTCOMES : []),
+    ...(detects ? [] : WRONG_BELIEFS),
     ...(hasPause ? [] : ['pausedFlaps']),
   ]
   return measuredOutcomes(plan, found)

@@ -20,17 +20,19 @@ import { inShownUnit } from '../../views/fields/shown-units.ts'
 import { SEED, timeBaseIn } from '../playground/settings/settings-draft.ts'
 import { axisLabel } from './axis-labels.ts'
 import { ClusterFields } from './cluster-fields.tsx'
+import { describeUnsuited } from './describe-unsuited.ts'
 import { Labelled, LabelledNumber, LabelledSelect } from './form-fields.tsx'
 import { fitsPage } from './measurement.ts'
 import {
   choicesOf,
   type DraftContext,
   draftContextOf,
-  isMeasureUnsuited,
+  measureOf,
   offeredAxes,
   offeredMeasures,
   parameterNamed,
   suggestAxis,
+  withMeasure,
 } from './plan-choices.ts'
 import {
   type AxisKey,
@@ -70,6 +72,14 @@ export function SweepForm({ draft, original, registry, change, start }: Props) {
     return fitsPage(plan.value) ? plan.value : measure.planTooLarge
   }
   const error = refused === draft && check()
+  const chosen = measureOf(draft)
+  const unsuited =
+    chosen &&
+    describeUnsuited(
+      chosen,
+      context.cells.map(({ protocol }) => protocol),
+      t,
+    )
   const trials = draft.trials ?? DEFAULT_TRIALS
   return (
     <form
@@ -107,10 +117,10 @@ export function SweepForm({ draft, original, registry, change, start }: Props) {
           options={offeredMeasures(context)}
           value={draft.measure}
           labelOf={(name) => measure.names[name] ?? name}
-          change={(name) => change({ ...draft, measure: name })}
+          change={(name) => change(withMeasure(context, name))}
         />
         <p className="hint measure-about">
-          {measure.about[draft.measure]} {isMeasureUnsuited(context) && <b>{measure.doesNotApply}</b>}
+          {measure.about[draft.measure]} {unsuited && <b>{unsuited}</b>}
         </p>
         <AxisFields context={context} axisKey="across" change={change} />
         <AxisFields context={context} axisKey="lines" change={change} />
@@ -154,7 +164,7 @@ function AxisFields({ context, axisKey, change }: AxisProps) {
   const { draft, registry } = context
   const axis = draft[axisKey]
   const choose = (name: string): void =>
-    change(withAxis(draft, axisKey, name === '' ? undefined : suggestAxis(context, name), registry))
+    change(withAxis(draft, axisKey, name === '' ? undefined : suggestAxis(context, axisKey, name), registry))
   return (
     <div className="measure-axis">
       <LabelledSelect

@@ -1,15 +1,19 @@
 /** A sweep's results: the outcome selector, the chart, and the table with links to single runs. */
 import { useMemo, useState } from 'react'
-import { pairsOf } from '../../experiments/sweep/difference.ts'
+import type { BlockResult } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
+import { comparedCells } from '../../experiments/sweep/verdict.ts'
+import { findingsIn } from '../../locales/findings.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
 import { RouteLink } from '../route-link.tsx'
 import { axisTitle, axisValueLabel, describeConditions, formatOutcome, outcomeTitle } from './axis-labels.ts'
+import { describeUnsuited } from './describe-unsuited.ts'
 import { Answer, ExperimentProgress, OlderResultsNotice, type ResultsProps } from './experiment-progress.tsx'
 import { LabelledSelect } from './form-fields.tsx'
 import { runRoute, trialUrl } from './links.ts'
@@ -18,6 +22,7 @@ import {
   describeIntervals,
   isSameCell,
   rowsOf,
+  runsWithEvents,
   summarizeResults,
   wrongEntriesWhereAccused,
 } from './result-summary.ts'
@@ -36,12 +41,41 @@ interface Props extends ResultsProps {
 /** More dots than this overlap and are slow to draw. */
 const MAX_DOTS = 3000
 
-/** Shows the results so far. */
-export function SweepResults({ progress, registry, wanted, question }: Props) {
+/** Shows the results so far. Those of a protocol to which the measure does not apply would mislead, and are left out. */
+export function SweepResults(props: Props) {
+  const t = useMessages()
+  const { progress, registry } = props
+  const { plan } = progress
+  const protocols = useMemo(
+    () => plan.cells.map(({ scenario }) => scenarioDeclaration(scenario, registry)),
+    [plan, registry],
+  )
+  const found = useMemo(
+    () => progress.found.filter(({ cell }) => protocols[cell] && plan.measure.appliesTo(protocols[cell])),
+    [progress.found, plan, protocols],
+  )
+  const unsuited = describeUnsuited(plan.measure, protocols, t)
+  return (
+    <>
+      {unsuited && (
+        <p className="refused" role="alert">
+          {unsuited}
+        </p>
+      )}
+      {protocols.some(plan.measure.appliesTo) ? (
+        <Findings {...props} found={found} />
+      ) : (
+        <ExperimentProgress progress={progress} />
+      )}
+    </>
+  )
+}
+
+function Findings({ progress, found, registry, wanted, question }: Props & Pick<SweepTableProps, 'found'>) {
   const page = usePage()
   const t = useMessages()
   const { measure } = t
-  const { plan, found, state } = progress
+  const { plan, state } = progress
   const outcomes = shownOutcomes(plan, found)
   const [wantsDots, setShowsDots] = useState<boolean | null>(null)
   const showsDots = wantsDots ?? showsDistributions(plan)
@@ -58,7 +92,7 @@ export function SweepResults({ progress, registry, wanted, question }: Props) {
   const worst = useMemo(() => worstOf(dots), [dots])
   // Theories and confidence intervals are about means. Counts are often 0 or a few integers, so their median would
   // hide the trend.
-  const needsMean = expected.theory || showsDistributions(plan) || pairsOf(plan, rows).length > 0
+  const needsMean = expected.theory || showsDistributions(plan) || comparedCells(plan).length > 0
   const centre = rows[0]?.unit === 'ms' && !needsMean ? 'p50' : 'mean'
   const summary = useMemo(() => {
     if (state !== 'done') return []
@@ -109,6 +143,7 @@ export function SweepResults({ progress, registry, wanted, question }: Props) {
           : measure.legend(measure.centres[centre], unfinished > 0)}{' '}
         {measure.counts[outcome]} {expected.theory && measure.theories[expected.theory]}
         {expected.mismatch && t.spread.mismatches[expected.mismatch]}{' '}
+        {expected.omitsStale && findingsIn(t).noTheoryIfStale}{' '}
         {showsDots && dots.length > MAX_DOTS && measure.someDots(MAX_DOTS)}
       </p>
       <div className="measure-choices">
@@ -134,7 +169,14 @@ export function SweepResults({ progress, registry, wanted, question }: Props) {
       <ExperimentProgress progress={progress} />
       <details>
         <summary>{measure.table.heading}</summary>
-        <SweepTable plan={plan} rows={rows} dots={dots} accused={accused} addressOf={addressOf} />
+        <SweepTable
+          plan={plan}
+          found={found}
+          rows={rows}
+          dots={dots}
+          accused={accused}
+          addressOf={addressOf}
+        />
       </details>
     </section>
   )
@@ -147,6 +189,7 @@ function defaultOutcome([first = '']: readonly string[]): string {
 
 interface SweepTableProps {
   readonly plan: SweepPlan
+  readonly found: readonly BlockResult[]
   readonly rows: readonly Row[]
   readonly dots: readonly TrialDot[]
   /** The cells in which members stay accused. */
@@ -155,31 +198,34 @@ interface SweepTableProps {
 }
 
 /** The chart as a table, with links to each cell's median and highest run. */
-function SweepTable({ plan, rows, dots, accused, addressOf }: SweepTableProps) {
+function SweepTable({ plan, found, rows, dots, accused, addressOf }: SweepTableProps) {
   const t = useMessages()
   const { measure } = t
   const figureOf = (row: Row, value: number | null): string =>
     value === null ? '–' : formatOutcome(row.unit, value, t)
-  /** An outcome that never occurred is shown as an upper bound, and a constant one needs no interval. */
-  const meanOf = (row: Row): string => {
+  const { inRuns, runs } = findingsIn(t)
+  /** Events come with the number of runs that had any, and a constant outcome needs no interval. */
+  const meanOf = (row: Row, cell: number): string => {
     const { mean, low, high } = row
     if (accused.some((one) => isSameCell(one, row)))
       return measure.valueAt(figureOf(row, mean), measure.table.accused)
-    if (low === null || high === null || low === high) return figureOf(row, mean)
-    if (mean === 0) return measure.table.below(figureOf(row, high))
-    return `${figureOf(row, mean)} (${figureOf(row, low)} – ${figureOf(row, high)})`
+    const interval = low === high ? '' : ` (${figureOf(row, low)} – ${figureOf(row, high)})`
+    const count = runsWithEvents({ plan, found }, row.outcome, cell) ?? row.happened
+    if (count === row.happened) return figureOf(row, mean) + interval
+    const often = inRuns(runs(count, row.happened))
+    return count === 0 ? often : `${figureOf(row, mean)}${interval} · ${often}`
   }
   const { lines, across } = plan
   const hasUnfinished = rows.some(({ happened, trials }) => happened < trials)
   const linksOf = (_: Row, cell: number) => {
     const own = dots.filter((dot) => dot.cell === cell)
     const finished = own.filter(({ value }) => Number.isFinite(value)).sort((a, b) => a.value - b.value)
-    const runs = {
+    const links = {
       [measure.table.typical]: finished[Math.floor((finished.length - 1) / 2)],
       [measure.table.slowest]: finished.at(-1),
       [measure.table.unfinished]: own.find(({ value }) => !Number.isFinite(value)),
     }
-    return Object.entries(runs).map(
+    return Object.entries(links).map(
       ([text, dot]) =>
         dot && (
           <RouteLink key={text} to={runRoute(addressOf(dot))} title={measure.openRun}>

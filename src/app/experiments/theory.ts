@@ -4,7 +4,8 @@ import type { BlockResult } from '../../experiments/sweep/block.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../experiments/sweep/table.ts'
 import { isEpidemic } from '../../model/presenters/registry.ts'
-import { type TheoryMismatch, theoryForScenario } from '../../model/simulated/spread-theory.ts'
+import { gossipModeOf, type TheoryMismatch, theoryForScenario } from '../../model/simulated/spread-theory.ts'
+import { spreadTheory } from '../../sim/core/math/spread-theory.ts'
 import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { declarationNamed } from '../../sim/protocols/registry.ts'
@@ -19,6 +20,8 @@ export interface ExpectedValues {
   readonly theory: TheoryName | null
   /** Why there is no theory where the user might expect one. */
   readonly mismatch: TheoryMismatch | null
+  /** Whether a cell has no value only because its timeout is too short. */
+  readonly omitsStale: boolean
 }
 
 interface Source {
@@ -54,19 +57,36 @@ export function expectedValuesOf(
       values: sweepRows(plan, found, [baseline]).map(({ mean }) => mean),
       theory: 'baseline',
       mismatch: null,
+      omitsStale: false,
     }
   const source = SOURCES[measure.name]?.[outcome]
-  const values = cells.map(({ scenario }) => source?.valueIn(scenario) ?? null)
+  const ideal = cells.map(({ scenario }) => source?.valueIn(scenario) ?? null)
+  const assumesLive = source?.theory === 'spread' || source?.theory === 'lists'
+  const values = cells.map(({ scenario }, cell) =>
+    ideal[cell] === null || (assumesLive && marksStale(scenario)) ? null : (ideal[cell] ?? null),
+  )
+  const omitsStale = values.some((value, cell) => value !== ideal[cell])
   // Where the theory holds at only one of several settings, such as no loss, there is no line to draw.
   const count = plan.across.values.length
   const lines = Array.from({ length: cells.length / count }, (_, i) =>
     values.slice(i * count, (i + 1) * count),
   )
   const hasLine = lines.some((line) => line.filter((value) => value !== null).length >= Math.min(2, count))
-  if (source && hasLine) return { values, theory: source.theory, mismatch: null }
+  if (source && hasLine) return { values, theory: source.theory, mismatch: null, omitsStale }
   const [first] = cells
   const mismatch = source?.theory === 'spread' && first ? theoryForScenario(first.scenario).mismatch : null
-  return { values: values.map(() => null), theory: null, mismatch }
+  return { values: values.map(() => null), theory: null, mismatch, omitsStale }
+}
+
+/** If fewer updates than this are late, too few entries are stale to move a mean noticeably. */
+const MAX_LATE_SHARE = 0.05
+
+/** Whether an update often takes longer than the timeout to reach all nodes. Nobody gossips to a stale member. */
+function marksStale(scenario: Scenario): boolean {
+  const { nodes, params } = scenario
+  const { exchange, fanout } = gossipModeOf(scenario, nodes)
+  const { done } = spreadTheory(nodes, exchange, fanout)
+  return 1 - (done[Math.floor(Number(params.tFailMs) / params.roundMs)] ?? 1) > MAX_LATE_SHARE
 }
 
 /**

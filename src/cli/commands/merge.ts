@@ -1,9 +1,12 @@
 /** The `merge` command: combines a sweep's results files and prints its table. */
 import { Command } from 'commander'
 import { missingOutcomes, variesSeed } from '../../experiments/sweep/block.ts'
+import { unsuitedWarnings } from '../../experiments/sweep/plan.ts'
 import type { Results } from '../../experiments/sweep/results.ts'
 import { asCsv, asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
+import { describeError } from '../../formats/describe-error.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
+import { LARGE_CLUSTER_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadFile } from '../input.ts'
@@ -46,6 +49,8 @@ export function mergeCommand(context: Context): Command {
         context.stderr(
           `These results are from an earlier version, and lack ${missing}. Run the sweep again for a full table.\n`,
         )
+      for (const warning of unsuitedWarnings(plan, LARGE_CLUSTER_REGISTRY))
+        context.stderr(`warning: ${paths[0]}: ${describeError(warning)}\n`)
       if (rows.ok)
         return context.stdout(`${csv ? asCsv(rows.value, text) : asJson(rows.value, text, edition)}\n`)
       const { code, values } = rows.error

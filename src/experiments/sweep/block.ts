@@ -43,6 +43,19 @@ export function toBlockResult(
   return { plan: plan.key, rules: RULES_EDITION, ...(seed !== plan.seed && { seed }), cell, block, values }
 }
 
+/** Returns one outcome of a cell, by trial number. Blocks arrive in any order, so there may be gaps. */
+export function valuesByTrial(
+  found: readonly BlockResult[],
+  cell: number,
+  outcome: string,
+): readonly (number | null | undefined)[] {
+  const byTrial: (number | null)[] = []
+  for (const { block, values } of found.filter((one) => one.cell === cell))
+    for (const [at, value] of (values[outcome] ?? []).entries())
+      byTrial[block * TRIALS_PER_BLOCK + at] = value
+  return byTrial
+}
+
 /** Returns the seed from which a cell's trials are drawn. A `seed` axis replaces the plan's. */
 export function seedOf(plan: SweepPlan, cell: number): number {
   return variesSeed(plan) ? (plan.cells[cell]?.scenario.seed ?? plan.seed) : plan.seed

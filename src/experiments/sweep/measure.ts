@@ -59,10 +59,12 @@ export interface Measure {
   readonly baselines?: Readonly<Record<string, string>>
   /** By outcome: its lowest and highest possible value, if its unit alone allows more. */
   readonly ranges?: Readonly<Record<string, readonly [number, number]>>
-  /** Whether a plan may apply it to a protocol. */
+  /** Whether its outcomes mean anything for a protocol. */
+  appliesTo(protocol: Declaration): boolean
+  /** Whether a plan may run it with a protocol. Plans that once ran still do, with a warning if it does not apply. */
   accepts(protocol: Declaration): boolean
-  /** Whether the page's form offers it for a protocol that it accepts. By default it does. */
-  isOffered?(protocol: Declaration): boolean
+  /** Set if the page's form offers it only for a plan that already has it. */
+  readonly isUnlisted?: true
   /** Builds a trial from a scenario that already has its own seed. */
   prepare(scenario: Scenario, rng: Rng): SweepTrial
 }

@@ -3,7 +3,7 @@
 import type { Action } from '../../sim/core/actions/fault.ts'
 import type { Rng } from '../../sim/core/math/rng.ts'
 import { hasStamps } from '../../sim/core/members/holding.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
+import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
 import { type Scenario, withAction } from '../../sim/core/scenario.ts'
 import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS, type Measure, SETTLED_ROUNDS } from './measure.ts'
 import { overlay } from './overlay.ts'
@@ -12,6 +12,16 @@ import { overlay } from './overlay.ts'
 export const PAUSE_ROUND = HEALTHY_ROUNDS
 /** This many rounds after a pause the cluster has recovered, if it ever will. */
 const RECOVERY_ROUNDS = 30
+
+function detectsCrashes(protocol: Declaration): boolean {
+  return hasStamps(protocol) && detectsFailures(protocol)
+}
+
+/** Whether a node makes a new stamp every round without any event, and that stamp travels to all the others. */
+function spreadsStamps(protocol: Declaration): boolean {
+  const isRoutine = ['timestamp', 'heartbeat', 'number'].includes(protocol.stamp)
+  return hasStamps(protocol) && isRoutine && !protocol.monitorsSubset
+}
 
 /**
  * The trade-off of a timeout, in one run: false positives while healthy, the flaps that follow a
@@ -29,9 +39,10 @@ const weighing: Measure = {
     pausedFlaps: 'pauses',
   },
   ranges: { pausedDeaths: [0, 1] },
+  appliesTo: detectsCrashes,
   accepts: hasStamps,
   // Timeouts are compared for whole systems, which have their own form.
-  isOffered: () => false,
+  isUnlisted: true,
   prepare(scenario, rng) {
     const { nodes, actions, params } = scenario
     const paused = { ...scenario, actions: actions.map((action) => randomizePause(action, scenario, rng)) }
@@ -58,8 +69,8 @@ function randomizePause(action: Action, { nodes, params }: Scenario, rng: Rng): 
 const telling: Measure = {
   name: 'telling',
   outcomes: { residue: 'missed', traffic: 'told', lastHeard: 'rounds' },
+  appliesTo: (protocol) => hasStamps(protocol) && protocol.stamp === 'rumour',
   accepts: hasStamps,
-  isOffered: ({ stamp }) => stamp === 'rumour',
   prepare: (scenario) => ({ scenario, tick: 0, node: null }),
 }
 
@@ -68,9 +79,8 @@ const spreading: Measure = {
   name: 'spreading',
   outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },
   ranges: { allKnow: [1, MAX_TRIAL_ROUNDS], halfKnow: [1, MAX_TRIAL_ROUNDS] },
+  appliesTo: spreadsStamps,
   accepts: hasStamps,
-  // Needs an update that a node produces every round without any event.
-  isOffered: ({ stamp }) => stamp === 'timestamp' || stamp === 'heartbeat' || stamp === 'number',
   prepare: (scenario, rng) => ({
     scenario,
     tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,
@@ -89,8 +99,8 @@ const detection: Measure = {
     allDetected: 'ticks',
     firstDetected: 'ticks',
   },
+  appliesTo: detectsCrashes,
   accepts: hasStamps,
-  isOffered: detectsFailures,
   prepare(scenario, rng) {
     const { ticksPerRound } = scenario.params
     const node = rng.below(scenario.nodes)
@@ -104,8 +114,9 @@ const growing: Measure = {
   name: 'growing',
   outcomes: { allKnow: 'rounds', messages: 'told', bytes: 'weight' },
   ranges: { allKnow: [1, MAX_TRIAL_ROUNDS] },
+  appliesTo: spreadsStamps,
   accepts: hasStamps,
-  isOffered: () => false,
+  isUnlisted: true,
   prepare: (scenario, rng) => ({
     scenario,
     tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,
@@ -124,6 +135,8 @@ const calm: Measure = {
     bytes: 'bytes',
     falsePositives: 'verdicts',
   },
+  // A rumour has died out before the counting begins.
+  appliesTo: ({ holds, stamp }) => holds.kind !== 'partial-view' && stamp !== 'rumour',
   // It would count every member outside a partial view as a false positive.
   accepts: ({ holds }) => holds.kind !== 'partial-view',
   prepare: (scenario) => ({ scenario, tick: HEALTHY_ROUNDS * scenario.params.ticksPerRound, node: null }),
@@ -131,3 +144,8 @@ const calm: Measure = {
 
 /** All measures. `run-trial.ts` has their implementations. */
 export const MEASURES: readonly Measure[] = [detection, spreading, telling, calm, weighing, growing, overlay]
+
+/** Returns the measures to offer for a protocol. */
+export function measuresFor(protocol: Declaration): readonly Measure[] {
+  return MEASURES.filter((measure) => measure.appliesTo(protocol) && !measure.isUnlisted)
+}

@@ -1,5 +1,6 @@
 /** The measure of partial views: the overlay's shape once it has mixed, and after half of the nodes have died. */
 import { pickSome } from '../../sim/core/math/rng.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
 import { withAction } from '../../sim/core/scenario.ts'
 import type { FastEngine } from '../../sim/engine/fast/fast-engine.ts'
 import { measureOverlay, type Overlay } from '../../sim/trace/queries/overlay.ts'
@@ -11,6 +12,8 @@ const MIXING_ROUNDS = 100
 const HEALING_ROUNDS = 10
 
 const AT_LEAST_ONE = [1, Number.POSITIVE_INFINITY] as const
+
+const hasPartialViews = ({ holds }: Declaration): boolean => holds.kind === 'partial-view'
 
 export const overlay: Measure = {
   name: 'overlay',
@@ -44,7 +47,8 @@ export const overlay: Measure = {
     parts: AT_LEAST_ONE,
     survivorParts: AT_LEAST_ONE,
   },
-  accepts: ({ holds }) => holds.kind === 'partial-view',
+  appliesTo: hasPartialViews,
+  accepts: hasPartialViews,
   prepare(scenario, rng) {
     const tick = MIXING_ROUNDS * scenario.params.ticksPerRound
     const nodes = Array.from({ length: scenario.nodes }, (_, node) => node)

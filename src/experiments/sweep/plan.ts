@@ -5,13 +5,14 @@
 
 import { LATER_PARAMETERS } from '../../sim/core/parameters/later-parameters.ts'
 import { type ParameterValue, readInteger } from '../../sim/core/parameters/parameter.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
 import { digestOfText, RULES_EDITION } from '../../sim/core/records/digest.ts'
-import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
+import { abbreviateValue, err, type InputError, ok, type Result } from '../../sim/core/result.ts'
 import { isRecord, type Registry, readEdition, readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
 import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import type { Measure } from './measure.ts'
-import { MEASURES } from './measures.ts'
+import { MEASURES, measuresFor } from './measures.ts'
 
 /**
  * What varies between cells: `nodes`, `protocol`, `preset`, `loss` (in percent), `seed`, a parameter, or
@@ -128,12 +129,9 @@ export function readPlan(
     readCell,
   )
   if (!cells.ok) return cells
-  for (const cell of cells.value) {
-    const protocol = scenarioDeclaration(cell.scenario, registry)
-    if (measure.accepts(protocol)) continue
-    const choices = MEASURES.filter((other) => other.accepts(protocol)).map(({ name }) => name)
-    return err('needs-members', { name: measure.name, protocol: protocol.name, choices: choices.join(', ') })
-  }
+  const protocols = cells.value.map((cell) => scenarioDeclaration(cell.scenario, registry))
+  const refused = protocols.find((protocol) => !measure.accepts(protocol))
+  if (refused) return { ok: false, error: unsuitedError(measure, refused) }
   const identity = { measure, trials: trials.value, seed: seed.value, cells: cells.value }
   return ok({
     ...identity,
@@ -142,6 +140,18 @@ export function readPlan(
     lines: lines.value,
     key: planKey(identity),
   })
+}
+
+/** Returns a warning for each protocol that a plan runs although its measure does not apply. */
+export function unsuitedWarnings({ measure, cells }: SweepPlan, registry: Registry): readonly InputError[] {
+  const protocols = cells.map(({ scenario }) => scenarioDeclaration(scenario, registry))
+  const unsuited = protocols.filter((protocol) => !measure.appliesTo(protocol))
+  return [...new Map(unsuited.map((one) => [one.name, unsuitedError(measure, one)])).values()]
+}
+
+function unsuitedError({ name }: Measure, protocol: Declaration): InputError {
+  const choices = measuresFor(protocol).map((measure) => measure.name)
+  return { code: 'needs-members', values: { name, protocol: protocol.name, choices: choices.join(', ') } }
 }
 
 function readAxis(name: string, raw: unknown): Result<Axis> {

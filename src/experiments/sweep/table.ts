@@ -20,7 +20,7 @@ export interface Row {
   readonly happened: number
   /** The mean over those trials, or null if there were none. */
   readonly mean: number | null
-  /** The 90 % confidence interval of the mean. For an event that never occurred, `high` is an upper bound. */
+  /** The 90 % confidence interval of the mean. If no run had an event, `high` holds only if events come one at a time. */
   readonly low: number | null
   readonly high: number | null
   /** The sample standard deviation. */
@@ -81,7 +81,7 @@ function rowOf(
   const counts = { trials: all.length, happened: happened.length }
   if (happened.length === 0) return { ...labels, ...counts, ...NO_STATISTICS }
   const { mean, sd, quantiles } = summarize(scaled)
-  const isRare = RARE.includes(plan.measure.outcomes[outcome] ?? 'ticks')
+  const isRare = countsEvents(plan, outcome)
   const interval = isRare ? intervalOfCounts(happened) : intervalOfMean(mean, sd, happened.length)
   const scale = isRare ? factor : 1
   const [least, most] = plan.measure.ranges?.[outcome] ?? [
@@ -96,6 +96,11 @@ function rowOf(
 
 /** Rare events, whose rate is not zero just because no trial saw one. */
 const RARE: readonly OutcomeUnit[] = ['verdicts', 'alarms', 'pauses', 'pairs', 'missed']
+
+/** Whether an outcome counts events, which most runs may lack and a few may have in bursts. */
+export function countsEvents({ measure }: SweepPlan, outcome: string): boolean {
+  return RARE.includes(measure.outcomes[outcome] ?? 'ticks')
+}
 
 const NO_STATISTICS = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
 

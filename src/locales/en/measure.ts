@@ -75,19 +75,6 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       `With so many false positives (${places}), a lower count need not be better: an accusation counts once, however long it lasts. The measure “False positives and cost” also counts the wrong entries.`,
     suspicionsNotCounted:
       'Suspicions are not counted here. The measure “False positives and cost” counts them.',
-    doesNotApply: 'It does not apply to this protocol, so choose another measure.',
-    /** Whether two lines or cells differ by more than chance. Overlapping intervals do not show that they are equal. */
-    difference: {
-      clear: 'The difference is larger than chance.',
-      tiny: 'The difference is larger than chance, but too small to show in these figures.',
-      everywhere: 'The difference between the two lines is larger than chance at every point.',
-      somewhere: (places: string): string =>
-        `The difference between the two lines is larger than chance at ${places}, but elsewhere these runs cannot tell them apart.`,
-      finished: (counts: string): string => `The difference is larger than chance: it happened in ${counts}.`,
-      unclear: 'These runs cannot tell the two apart.',
-      tooFew: (runs: number): string =>
-        `It takes at least ${number(runs)} runs for each point to tell a difference from chance.`,
-    },
     logarithmic: 'logarithmic scale',
     units: {
       ms: 'seconds',
@@ -187,7 +174,6 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       median: 'Median',
       ninth: '90 % of runs',
       mean: 'Mean (90 % confidence)',
-      below: (most: string): string => `below ${most}`,
       accused: 'members stay accused',
       never: (rounds: number): string => `Not within ${number(rounds)} rounds`,
       look: 'Open a run',
@@ -208,5 +194,3 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       'The plan is in each of these files and in the link. It gives the same results everywhere, including a terminal: npm run -s lab -- sweep PLAN.json',
   },
 })
-
-/** The inputs that the advice repeats. */

@@ -69,17 +69,6 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     mayStayAccused: (places) =>
       `误报如此之多时（${places}），次数较少未必更好：一次指控无论持续多久都只计一次。“误报与开销”还会统计错误的条目。`,
     suspicionsNotCounted: '这里不统计怀疑。“误报与开销”会统计。',
-    doesNotApply: '它不适用于这个协议，请另选一项。',
-    difference: {
-      clear: '差异超出了随机波动。',
-      tiny: '差异超出了随机波动，但小到无法在这些数字中显示。',
-      everywhere: '两条线在每个点上的差异都超出了随机波动。',
-      somewhere: (places) =>
-        `两条线的差异在部分点上（${places}）超出了随机波动；在其余点上，这些运行无法区分两者。`,
-      finished: (counts) => `差异超出了随机波动，发生的次数分别为：${counts}。`,
-      unclear: '这些运行无法区分两者。',
-      tooFew: (runs) => `每个点至少需要 ${number(runs)} 次运行，才能判断差异是否出于偶然。`,
-    },
     logarithmic: '对数刻度',
     units: {
       ms: '秒',
@@ -166,7 +155,6 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       median: '中位数',
       ninth: '90% 的运行',
       mean: '平均值（90% 置信）',
-      below: (most) => `低于 ${most}`,
       accused: '成员持续受到指控',
       never: (rounds) => `${number(rounds)} 轮内未发生`,
       look: '打开一次运行',

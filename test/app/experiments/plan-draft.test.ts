@@ -13,10 +13,10 @@ import {
 import {
   choicesOf,
   draftContextOf,
-  isMeasureUnsuited,
   offeredAxes,
   offeredMeasures,
   suggestAxis,
+  withMeasure,
 } from '../../../src/app/experiments/plan-choices.ts'
 import {
   clusterNamesOf,
@@ -34,7 +34,7 @@ import {
 import { FORMER_QUESTIONS, QUESTIONS, questionOf } from '../../../src/app/experiments/questions.ts'
 import { SweepForm } from '../../../src/app/experiments/sweep-form.tsx'
 import { MEASURES } from '../../../src/experiments/sweep/measures.ts'
-import { planText, readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { planText, readPlan, unsuitedWarnings } from '../../../src/experiments/sweep/plan.ts'
 import { en as t } from '../../../src/locales/en.ts'
 import { LOSS, steadyLoss } from '../../../src/sim/core/actions/steady-loss.ts'
 import { parseNumberList } from '../../../src/sim/core/input/number-list.ts'
@@ -43,7 +43,7 @@ import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
 import { withoutDefaults } from '../../../src/sim/core/scenario.ts'
 import { withValue } from '../../../src/sim/core/scenario-variation.ts'
 import { LARGE_CLUSTER_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
-import { declarationNamed } from '../../../src/sim/protocols/registry.ts'
+import { DECLARATIONS, declarationNamed } from '../../../src/sim/protocols/registry.ts'
 import EDIT_PLAN from '../../experiments/sweep/plans/edit-plan.json'
 import { TIMEOUT_MS } from '../../support/cases.ts'
 import { markupOf } from '../../support/page-text/render.tsx'
@@ -189,7 +189,7 @@ test('another axis keeps the size and the cluster that only the old one held', (
   expect(scenariosOf(oneLine)).toEqual(scenariosOf(COMPARISON).slice(0, 1))
   const context = draftContextOf(oneLine, COMPARISON, registry)
   expect(offeredAxes(context, 'lines')).toContain('cluster')
-  expect(measured(withAxis(oneLine, 'lines', suggestAxis(context, 'cluster'), registry))).toEqual(
+  expect(measured(withAxis(oneLine, 'lines', suggestAxis(context, 'lines', 'cluster'), registry))).toEqual(
     measured(COMPARISON),
   )
 })
@@ -257,8 +257,45 @@ test('a protocol that is chosen again gets its settings back, and a measure that
   const swim = withProtocol(original, null, 'swim', registry, original)
   const back = withProtocol(swim, null, 'timestamps', registry, original)
   expect(measured(back).cells).toEqual(measured(original).cells)
-  const isUnsuited = (draft) => isMeasureUnsuited(draftContextOf(draft, original, registry))
+  const isUnsuited = (draft) => formOf(draft).includes('This measure does not apply to SWIM.')
   expect([swim, back, { ...swim, measure: 'weighing' }].map(isUnsuited)).toEqual([true, false, false])
+})
+
+test('a line for each protocol is offered only for those that the measure applies to', () => {
+  const suggested = (draft) => suggestAxis(contextOf(draft), 'lines', 'protocol')
+  const lines = suggested(SPREAD)
+  expect(lines.values).toEqual(['timestamps', 'heartbeats', 'phi', 'all-to-all', 'central'])
+  expect(choicesOf(contextOf(SPREAD), lines)).toEqual(lines.values)
+
+  const detection = { ...SPREAD, measure: 'noticing' }
+  const all = { ...detection, lines: suggested(detection) }
+  expect(all.lines.values).toContain('swim')
+  expect(withMeasure(contextOf(all), 'spreading').lines.values).toEqual(lines.values.slice(0, -1))
+  expect(offeredMeasures(contextOf(COMPARISON))).not.toContain('spreading')
+})
+
+const ONE_LATENCY = { latencyMinTicks: 4, latencyMaxTicks: 4 }
+
+test('a latency is suggested only on its own side of the other', () => {
+  const context = contextOf({ ...SPREAD, scenario: { params: ONE_LATENCY } })
+  expect(suggestAxis(context, 'across', 'latencyMinTicks').values).toEqual([2, 4])
+  expect(suggestAxis(context, 'lines', 'latencyMaxTicks').values).toEqual([4, 8])
+})
+
+test.each(DECLARATIONS)('every suggestion of every axis of $name can be measured', (protocol) => {
+  const variants = [{}, ONE_LATENCY, ...(protocol.presets ?? []).map(({ params }) => params)]
+  for (const params of variants) {
+    const scenario = scenarioOf({ protocol: protocol.name, params })
+    const draft = defaultPlanDraft({ scenario, registry })
+    const context = contextOf(draft)
+    for (const key of ['across', 'lines'] as const)
+      for (const name of offeredAxes(context, key)) {
+        const changed = withAxis(draft, key, suggestAxis(context, key, name), registry)
+        const plan = readPlan(planOfDraft(changed), registry)
+        expect(plan.error, JSON.stringify([params, changed[key]])).toBeUndefined()
+        expect(unsuitedWarnings(plan.value, registry)).toEqual([])
+      }
+  }
 })
 
 test('a list of losses whose commas can be read in two ways is not guessed', () => {

@@ -22,6 +22,7 @@ import { shownOutcomes } from '../../../src/app/experiments/shown-outcomes.ts'
 import { toBlockResult } from '../../../src/experiments/sweep/block.ts'
 import { planText } from '../../../src/experiments/sweep/plan.ts'
 import { en as t } from '../../../src/locales/en.ts'
+import { findingsIn } from '../../../src/locales/findings.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
 import { withValue } from '../../../src/sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
@@ -51,44 +52,74 @@ function spreadIn(axes: object, ...cells: (number | null)[][]) {
 }
 
 const [SLOW, ALMOST_SLOW, FAST] = [
-  [5, 6, 7, 6, 6],
-  [4, 6, 7, 6, 5],
-  [3, 4, 3, 3, 2],
+  [5, 6, 7, 6, 6, 6],
+  [4, 6, 7, 6, 5, 8],
+  [3, 4, 3, 3, 2, 3],
 ]
+const NEVER = Array(6).fill(null)
 
 test.each([
-  [SLOW, FAST, 'The difference is larger than chance. The mean is 6 (Fanout 1) and 3 (Fanout 2).'],
-  [SLOW, ALMOST_SLOW, 'These runs cannot tell the two apart. The mean is 6 (Fanout 1) and 5.6 (Fanout 2).'],
-  [Array(5).fill(4), Array(5).fill(4), 'These runs cannot tell the two apart. The mean is 4 for both.'],
-  [[4, 4], [3, 3], 'It takes at least 5 runs for each point to tell a difference from chance.'],
-  [SLOW, [1, 1, null, null, null], 'These runs cannot tell the two apart.'],
   [
-    [...SLOW, ...SLOW],
-    Array(10).fill(null),
-    'The difference is larger than chance: it happened in 10 of 10 runs (Fanout 1) and 0 of 10 runs (Fanout 2).',
+    SLOW,
+    FAST,
+    'With Fanout 2, all nodes have the update sooner: in 6 of 6 pairs of runs. The mean (rounds) is 6 (Fanout 1) and 3 (Fanout 2).',
   ],
-])('two lines or two cells of %j and %j rounds', (one, other, sentence) => {
+  [
+    SLOW,
+    ALMOST_SLOW,
+    'The difference may be chance. With Fanout 2, all nodes have the update sooner: in 2 of 6 pairs of runs (1 the other way, 3 equal). The mean (rounds) is 6 for both.',
+  ],
+  [SLOW, SLOW, 'All nodes know (rounds): All 6 pairs of runs are equal. The mean is 6 for both.'],
+  [SLOW.slice(1), FAST.slice(1), 'All nodes know (rounds): It takes at least 6 runs for each point'],
+  [SLOW, [1, 1, 1, null, null, null], 'The difference may be chance.'],
+  [
+    SLOW,
+    NEVER,
+    'With Fanout 1, all nodes have the update sooner: in 6 of 6 pairs of runs. Of 6 runs, 6 finished with Fanout 1, against none with Fanout 2.',
+  ],
+  [NEVER, SLOW, 'With Fanout 2, all nodes have the update sooner: in 6 of 6 pairs of runs.'],
+  [NEVER, NEVER, 'All nodes know (rounds): This did not happen in any run.'],
+])('two lines or two cells of %j and %j rounds', (one, other, start) => {
   for (const axes of [{ across: FIVE_NODES, lines: FANOUTS }, { across: FANOUTS }])
-    expect(summaryOf(spreadIn(axes, one, other))[0]).toContain(`All nodes know (rounds): ${sentence}`)
+    expect(summaryOf(spreadIn(axes, one, other))[0].slice(0, start.length)).toBe(start)
 })
 
-test('a difference that rounding hides is said to be that small', () => {
+test('a difference that rounding hides is stated only for the outcome that is shown', () => {
   const plan = planOf({ measure: 'weighing', across: FIVE_NODES, lines: FANOUTS })
   const found = [48_000, 48_001].map((bytes, cell) =>
-    toBlockResult(plan, { cell, block: 0 }, Array(5).fill({ bytes, allDetected: 9, falsePositives: 0 })),
+    toBlockResult(plan, { cell, block: 0 }, Array(6).fill({ bytes, allDetected: 9, falsePositives: 0 })),
   )
-  expect(summaryOf({ plan, found }, 'bytes')[0]).toContain('too small to show')
+  expect(summaryOf({ plan, found }, 'bytes')[0]).toMatch(/sends more bytes: in 6 of 6 .* 320 for both/)
   expect(summaryOf({ plan, found })).toHaveLength(2)
+})
+
+test('a rumour that never dies out is not said to miss more nodes', () => {
+  const plan = planOf({
+    measure: 'telling',
+    scenario: { protocol: 'rumour' },
+    across: { name: 'k', values: [1, 2] },
+  })
+  const found = [2, null].map((residue, cell) =>
+    toBlockResult(plan, { cell, block: 0 }, Array(6).fill({ residue })),
+  )
+  expect(summaryOf({ plan, found })[0]).toMatch(/^With [^,]*1, a run is ahead: in 6 of 6 pairs/)
 })
 
 test('two lines are compared at each value across, and three are not compared', () => {
   const axes = { across: { name: 'loss', values: [0, 10] }, lines: FANOUTS }
-  expect(summaryOf(spreadIn(axes, SLOW, SLOW, FAST, FAST))[0]).toContain('larger than chance at every point')
+  const sooner = 'With Fanout 2, all nodes have the update sooner: in 6 of 6 pairs of runs at'
+  expect(summaryOf(spreadIn(axes, SLOW, SLOW, FAST, FAST))[0]).toContain(`${sooner} every point. The mean`)
   expect(summaryOf(spreadIn(axes, SLOW, SLOW, ALMOST_SLOW, FAST))[0]).toContain(
-    'chance at Loss 10 %, but elsewhere',
+    `${sooner} Loss 10 %. Elsewhere, any difference may be chance.`,
+  )
+  expect(summaryOf(spreadIn(axes, SLOW, FAST, FAST, SLOW))[0]).toMatch(
+    /sooner: .* Loss 0 %.* later: .* Loss 10 %/,
+  )
+  expect(summaryOf(spreadIn(axes, SLOW, SLOW, ALMOST_SLOW, SLOW))[0]).toContain(
+    'At every point, any difference',
   )
   const three = { across: FIVE_NODES, lines: { name: 'fanout', values: [1, 2, 3] } }
-  expect(summaryOf(spreadIn(three, SLOW, FAST, FAST))[0]).not.toMatch(/chance|apart/)
+  expect(summaryOf(spreadIn(three, SLOW, FAST, FAST))[0]).not.toMatch(/chance|pairs/)
 })
 
 test.each([
@@ -97,11 +128,13 @@ test.each([
   ['noticing', 'swim', 'allDetected'],
   ['weighing', 'swim', 'allDetected'],
   ['calm', 'swim', 'falsePositives'],
+  ['calm', 'push-sum', 'messages'],
   ['overlay', 'peer-sampling', 'deadLinks'],
 ])('%s of %s opens on %s, and names all its outcomes', (measure, protocol, first) => {
   const outcomes = shownOutcomes(planOf({ measure, scenario: { protocol }, across: FIVE_NODES }), [])
   expect(outcomes[0]).toBe(first)
-  expect(Object.keys(t.measure.outcomes)).toEqual(expect.arrayContaining(outcomes))
+  for (const names of [t.measure.outcomes, findingsIn(t).claims])
+    expect(Object.keys(names)).toEqual(expect.arrayContaining(outcomes))
 })
 
 const WEIGHING = { measure: 'weighing', across: FIVE_NODES, trials: 10 }
@@ -110,14 +143,18 @@ test('a shorter timeout is weighed by detection time and false positives', () =>
   const results = sweep({ ...WEIGHING, lines: { name: 'tFailMs', values: [3000, 1000] } })
   expect(shownOutcomes(results.plan, results.found)).toEqual(['allDetected', 'falsePositives', 'bytes'])
   expect(summaryOf(results).slice(0, 2)).toEqual([
-    expect.stringMatching(/^Detected by all: The difference is larger .*\(Timeout 3 s\).*\(Timeout 1 s\)/),
-    expect.stringMatching(/^False positives \(in 180 rounds\): The difference is larger/),
+    expect.stringMatching(
+      /^With Timeout 1 s, all nodes detect a crash [\d.]+ s sooner: in 10 of 10 .*\(Timeout 3 s\).*\(Timeout 1 s\)/,
+    ),
+    expect.stringMatching(/^With Timeout 1 s, there are more false positives: in 10 of 10/),
   ])
 })
 
 slowTest('bytes are in the answer only if they differ', () => {
   const linesOf = (name, values) => summaryOf(sweep({ ...WEIGHING, lines: { name, values } }))
-  expect(linesOf('protocol', ['timestamps', 'swim'])[2]).toMatch(/^Bytes .*larger than chance.*\(SWIM\)/)
+  expect(linesOf('protocol', ['timestamps', 'swim'])[2]).toMatch(
+    /^With SWIM, a node sends fewer bytes: in 10 of 10/,
+  )
   expect(linesOf('tFailMs', [4000, 5000])).toHaveLength(2)
 })
 
@@ -134,7 +171,7 @@ slowTest('a count that falls because members stay accused is not presented as go
 test('suspicions are in the answer where there is no false positive', () => {
   const results = sweep({ ...ALARMS_BY_LOSS, across: { name: 'loss', values: [1] }, trials: 3 })
   expect(summaryOf(results)).toEqual([
-    'False positives (in 180 rounds): The mean is 0.',
+    'False positives (in 180 rounds): It happened in none of 3 runs.',
     expect.stringMatching(/^Healthy members newly suspected .*: The mean is [1-9]/),
   ])
 })
@@ -142,7 +179,7 @@ test('suspicions are in the answer where there is no false positive', () => {
 test('no accusation at all is not presented as good if the timeout is far too short', () => {
   const results = sweep({ measure: 'calm', across: { name: 'tFailMs', values: [500] }, trials: 2 })
   expect(summaryOf(results, 'falseAlarms')).toEqual([
-    expect.stringContaining('The mean is 0.'),
+    expect.stringContaining('It happened in none of 2 runs.'),
     expect.stringMatching(/^Members stay accused: /),
   ])
 })
@@ -156,7 +193,7 @@ test('members stay accused where more entries are wrong, yet fewer accusations b
   const found = [
     { falseAlarms: 190, falsePairs: 20_000 },
     { falseAlarms: 2000, falsePairs: 2700 },
-  ].map((trial, cell) => toBlockResult(plan, { cell, block: 0 }, Array(5).fill(trial)))
+  ].map((trial, cell) => toBlockResult(plan, { cell, block: 0 }, Array(6).fill(trial)))
   expect(wrongEntriesWhereAccused({ plan, found, outcome: 'falseAlarms' })).toMatchObject([{ across: 2000 }])
 })
 
@@ -225,8 +262,8 @@ test('a rumour’s time comes with the nodes that it missed', () => {
     sweep({ measure: 'telling', scenario: { protocol: 'rumour' }, ...axes }),
     'lastHeard',
   )
-  expect(time).toMatch(/^Heard for the last time/)
-  expect(missed).toMatch(/^Never heard it.*larger than chance/)
+  expect(time).toMatch(/the rumour reaches its last node/)
+  expect(missed).toMatch(/^With [^,]*1, the rumour misses a larger share of the nodes/)
 })
 
 test('a comparison of SWIM’s settings says where its suspicions are counted', () => {

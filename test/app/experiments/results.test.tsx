@@ -97,7 +97,7 @@ slowTest('a comparison of protocols opens on two distributions of the page’s f
     ...experimentFor(scenario, { name: 'protocol', value: 'swim' }).plan,
     trials: 10,
   })
-  expect(textOf(results)).toMatch(/^Detected by all: .*Large mark: the mean/)
+  expect(textOf(results)).toMatch(/With SWIM, all nodes detect a crash .*Large mark: the mean/)
   expect(textOf(results).match(/latency[^·]*/gi), 'both clusters have it').toEqual(['Latency: 25 ms '])
   for (const { p50 } of sweepRows(results.plan, results.found, ['allDetected']))
     expect(Math.abs(p50 - 2000)).toBeLessThan(300)
@@ -149,9 +149,14 @@ test.each([
   ['they rise before they fall', [1, 90, 50, 40, 30, 20, 10, 8, 5, 3], 10, false],
 ])('the recommended timeout when %s', (_, counts, value, isPlateau) => {
   const plan = planOf(swimPlan())
-  const found = counts.map((falsePositives, cell) =>
-    toBlockResult(plan, { cell, block: 0 }, Array(10).fill({ falsePositives, allDetected: 100 })),
-  )
+  // The runs scatter around their mean, or even a difference of one would hold in every pair.
+  const found = counts.map((mean, cell) => {
+    const runs = Array.from({ length: 10 }, (_, run) => ({
+      falsePositives: mean < 2 ? mean : mean + ((run + cell) % 5) - 2,
+      allDetected: 100,
+    }))
+    return toBlockResult(plan, { cell, block: 0 }, runs)
+  })
   expect(weighTimeouts(plan, found).best.value).toBe(value)
   expect(textOf({ plan, found }, { View: ClusterTimeoutResults }).includes('does not help')).toBe(isPlateau)
 })

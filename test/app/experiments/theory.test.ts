@@ -23,14 +23,25 @@ test('theory gives the rounds to full spread where it applies, and otherwise the
     values: [null, null],
     theory: null,
     mismatch: 'stagger',
+    omitsStale: false,
   })
   expect(expected({ scenario: { actions: [{ at: 0, kind: 'loss', percent: 10 }] } }).mismatch).toBe(
     'disturbed',
   )
 })
 
+test.each([
+  ['spreading', 'allKnow', 11.2],
+  ['calm', 'bytes', 2048],
+])('the theory of %s holds only where no member is marked stale', (measure, outcome, value) => {
+  const across = { name: 'tFailMs', values: [2000, 5000, 30_000] }
+  const { values, omitsStale } = expected({ measure, scenario: { nodes: 64 }, across }, outcome)
+  expect(values).toEqual([null, expect.closeTo(value, 1), expect.closeTo(value, 1)])
+  expect(omitsStale).toBe(true)
+})
+
 test('theory gives nothing for other outcomes', () => {
-  const nothing = { values: [null, null], theory: null, mismatch: null }
+  const nothing = { values: [null, null], theory: null, mismatch: null, omitsStale: false }
   expect(expected({}, 'halfKnow')).toEqual(nothing)
   expect(expected({ measure: 'calm', scenario: { protocol: 'swim' } }, 'bytes')).toEqual(nothing)
 })
