@@ -1,9 +1,16 @@
 /** Summarises the runs of each candidate, and decides whether one is better than the current settings. */
 import type { Registry } from '../../sim/core/scenario.ts'
-import { type ConfidenceInterval, intervalOfCounts, intervalOfMean, summarize } from '../statistics.ts'
-import type { BlockResult } from '../sweep/block.ts'
+import {
+  type ConfidenceInterval,
+  intervalOfCounts,
+  intervalOfMean,
+  rounded,
+  summarize,
+} from '../statistics.ts'
+import { type BlockResult, valuesByTrial } from '../sweep/block.ts'
 import { STEADY_ROUNDS } from '../sweep/measure.ts'
 import type { SweepPlan } from '../sweep/plan.ts'
+import { judgePairs, type Runs } from '../sweep/verdict.ts'
 import {
   type Candidate,
   CONDITION_RANGES,
@@ -22,6 +29,8 @@ export interface Estimate {
 export interface CandidateResult extends Candidate {
   /** Each run's false positives, extrapolated to a day. */
   readonly dailyByRun: readonly number[]
+  /** What candidates are compared by: each trial's detection time in ms, and its flaps per day by cause. */
+  readonly byTrial: Readonly<Record<'detection' | 'paused' | 'steady', Runs>>
   /** The time until all nodes have detected a failure, in the runs in which they did. Null if there are none. */
   readonly detectionMs: Estimate | null
   /** The runs that ended before all nodes had detected the failure. */
@@ -29,8 +38,8 @@ export interface CandidateResult extends Candidate {
   /** Flaps per day in the whole cluster: overlapping false positives about one member count once. */
   readonly falsePositives: Estimate
   /**
-   * The false positives with and without a pause, which are compared separately. A few simulated minutes give
-   * `steady` a wide interval, which in the sum would hide a clear difference in `paused`.
+   * The false positives with and without a pause, which are compared separately. One flap in a few simulated
+   * minutes is many a day, so in the sum the noise of `steady` would hide a clear difference in `paused`.
    */
   readonly paused: Estimate
   readonly steady: Estimate
@@ -43,9 +52,9 @@ export interface CandidateResult extends Candidate {
 }
 
 /**
- * - `fewer`: the alternative has fewer false positives, and the intervals do not overlap.
+ * - `fewer`: the alternative has fewer false positives, by more than chance.
  * - `faster`: it detects failures sooner, and neither had a false positive.
- * - `unclear`: the intervals overlap, and more runs may separate them.
+ * - `unclear`: the difference may be chance, and more runs may tell.
  * - `no-false-positives`: the current settings had none, and nothing speaks for a change.
  * - `no-better`: they had false positives, and so had every alternative.
  */
@@ -175,25 +184,24 @@ function doesTheSame(one: CandidateResult, other: CandidateResult): boolean {
 /** Whether a candidate had no false positive, lacks no margin, and clearly detects a failure sooner than the other. */
 export function isQuietAndFaster(
   candidate: CandidateResult,
-  { detectionMs: other }: CandidateResult,
+  { detectionMs: other, byTrial }: CandidateResult,
 ): boolean {
   const { detectionMs: one, falsePositives, lacksMargin, missedRuns } = candidate
-  if (falsePositives.mean > 0 || lacksMargin || missedRuns > 0 || !one?.interval) return false
-  if (other === null) return true
-  return one.interval.high < (other.interval?.low ?? 0) && one.mean * MIN_SPEED_UP < other.mean
+  if (falsePositives.mean > 0 || lacksMargin || missedRuns > 0 || !one) return false
+  if (judgePairs(byTrial.detection, candidate.byTrial.detection).kind !== 'lower') return false
+  return other === null || one.mean * MIN_SPEED_UP < other.mean
 }
 
-/** Rounds a rate as it is shown, so that intervals which seem to touch count as overlapping. */
+/** Rounds a rate as it is shown. */
 export function roundRate(rate: number): number {
   return Number(rate.toPrecision(2))
 }
 
-/** Whether, for either cause of false positives, one candidate's interval lies wholly below the other's. */
+/** Whether one candidate clearly has fewer false positives than the other, from either cause. */
 function isBelow(one: CandidateResult, other: CandidateResult): boolean {
-  return (['paused', 'steady'] as const).some((cause) => {
-    const [lower, upper] = [one[cause].interval, other[cause].interval]
-    return lower !== null && upper !== null && roundRate(lower.high) < roundRate(upper.low)
-  })
+  return (['paused', 'steady'] as const).some(
+    (cause) => judgePairs(other.byTrial[cause], one.byTrial[cause]).kind === 'lower',
+  )
 }
 
 function isToldApart(one: CandidateResult, other: CandidateResult): boolean {
@@ -223,9 +231,19 @@ function summarise(
   const [perRun, perPause] = [intervalOfCounts(steady), intervalOfFlaps(paused, flapsByPause(found))]
   const tickMs = params.roundMs / params.ticksPerRound
   const times = detected.filter((ticks) => ticks !== null).map((ticks) => ticks * tickMs)
+  const byTrial = (name: string, factor: number): Runs =>
+    valuesByTrial(blocks, candidate.cell, name).map((value) => value && rounded(value * factor))
   return {
     ...candidate,
     dailyByRun,
+    byTrial: {
+      detection: byTrial('noticed', tickMs),
+      paused: byTrial(
+        blocks.every(({ values }) => values.pausedFlaps) ? 'pausedFlaps' : 'pausedDeaths',
+        daily(0, 1),
+      ),
+      steady: byTrial('falseDeaths', daily(1, 0)),
+    },
     detectionMs: times.length > 0 ? estimate(times) : null,
     missedRuns: detected.length - times.length,
     falsePositives: {

@@ -121,12 +121,16 @@ export function describeFigures(
     interval ? `(${write(interval.low)} – ${write(interval.high)})` : '',
   ]
   const rate = (daily: number): string => format.number(roundRate(daily))
-  const [steady, bound] = figure(one.steady, rate)
+  // Runs without a flap bound the share of runs that have one. A rate also needs the size of a burst.
+  const hasSeenBurst = advice.results.some(({ paused }) => paused.mean > 0)
   const figures: Readonly<Record<FigureName, Figure>> = {
     detection: one.detectionMs ? figure(one.detectionMs, format.roughly) : [timeout.notDetected, ''],
     missed: [timeout.runsOf(one.missedRuns, one.dailyByRun.length), ''],
-    paused: figure(one.paused, rate),
-    steady: [one.steady.mean > 0 ? steady : timeout.noneIn(Math.ceil(one.watchedMs / MS_PER_MINUTE)), bound],
+    paused: hasSeenBurst ? figure(one.paused, rate) : [rate(0), ''],
+    steady:
+      one.steady.mean > 0
+        ? figure(one.steady, rate)
+        : [timeout.noneIn(Math.ceil(one.watchedMs / MS_PER_MINUTE)), ''],
     runs: [timeout.runsOf(one.dailyByRun.filter((daily) => daily > 0).length, one.dailyByRun.length), ''],
     bytes: figure(one.bytes, (bytes) => format.number(Number(bytes.toPrecision(3)))),
   }

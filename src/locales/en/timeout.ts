@@ -182,7 +182,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `The runs varied ${varied}.${fixed && ` They did not try other values of ${fixed}.`}`,
       missed: 'The detection time leaves out the runs that ended before every node had detected the failure.',
       intervals:
-        'A flap is a healthy member being declared failed. It counts once for the whole cluster, while the playground counts a false positive for each node that does so. Parentheses give 90% confidence intervals, and the runs tell two settings apart only where these do not overlap. A rate too low to show in the simulated minutes can still be many a day; more runs lower that bound.',
+        'A flap is a healthy member being declared failed. It counts once for the whole cluster, while the playground counts a false positive for each node that does so. Parentheses give 90% confidence intervals. Two settings are compared in pairs of runs with the same seed. A rate too low to show in the simulated minutes can still be many a day.',
       belowDefault: (change: string): string =>
         `${change} was faster, but its timeout setting or its interval is below the default. Minutes of simulated time cannot justify that.`,
       noIndirectProbes:

@@ -256,12 +256,12 @@ test('the fastest setting with the fewest false positives is recommended', () =>
     'Set suspicion_mult = 8: flaps fall from about 200 a day to none in 10 runs, and detecting a real failure takes 20.0 s instead of 11.0 s.',
   )
   expect(answer.configuration).toBe('gossip_lan {\n  suspicion_mult = 8\n}')
-  // Wilson's bounds on 10 and 0 of 10 pauses, at 200 pauses a day. No event in 20 minutes allows 216 a day.
+  // Wilson's bounds on 10 and 0 of 10 pauses, at 200 pauses a day. Runs without a flap bound no rate.
   expect(
     answer.columns.map(({ figures }) => figures.slice(1, -1).map((one) => one.join(' ').trim())),
   ).toEqual([
-    ['200 (160 – 200)', 'none in 20\u00a0min (0 – 220)', '10 of 10', '300 (300 – 300)'],
-    ['0 (0 – 43)', 'none in 20\u00a0min (0 – 220)', '0 of 10', '300 (300 – 300)'],
+    ['200 (160 – 200)', 'none in 20\u00a0min', '10 of 10', '300 (300 – 300)'],
+    ['0 (0 – 43)', 'none in 20\u00a0min', '0 of 10', '300 (300 – 300)'],
   ])
   // 4 and 8 times log10(200) seconds, and six times as long without confirmations.
   expect(answer.labels.at(-1)).toBe('Suspicion')
@@ -389,7 +389,7 @@ slowTest('Consul with a probe timeout of 1 s detects a failure among six nodes i
   expect([Math.round(detectionMs.mean / 1000), missedRuns]).toEqual([8, 1])
 })
 
-test('a change is recommended exactly if the printed intervals do not overlap', () => {
+test('a change is recommended exactly if enough pairs of runs favour it', () => {
   const runs = 8
   const plan = planOf({ nodes: 200 })
   const verdicts = new Set<string>()
@@ -406,32 +406,33 @@ test('a change is recommended exactly if the printed intervals do not overlap', 
         })
         const advice = advise(plan, found, registry)
         if (advice === null) throw new Error('there is no advice')
-        const [[low = 0, high = 0] = [], [otherLow = 0, otherHigh = 0] = []] = describeAdvice(
-          advice,
-          registry,
-          en,
-        ).columns.map(({ figures }) =>
-          figures[cause === 'pausedDeaths' ? 1 : 2]?.[1]
-            .match(/[\d,.]+/g)
-            ?.map((one) => Number(one.replaceAll(',', ''))),
-        )
-        expect(advice.verdict === 'fewer').toBe(otherHigh < low)
-        expect(advice.verdict === 'unclear').toBe(otherHigh >= low && otherLow <= high)
+        // The other pairs are equal, and it takes six on one side.
+        expect(advice.verdict === 'fewer').toBe(before - after >= 6)
+        expect(advice.verdict === 'unclear').toBe(Math.abs(before - after) < 6)
         verdicts.add(advice.verdict)
       }
   expect([...verdicts].sort()).toEqual(['fewer', 'no-better', 'no-false-positives', 'unclear'])
 })
 
+test('no rate is bounded by runs in which no setting had a flap', () => {
+  const [{ figures }] = answerFor({ pauseMs: 15_000 }, 10, [[20, 0]]).columns
+  expect(figures.slice(1, 4)).toEqual([
+    ['0', ''],
+    ['none in 20\u00a0min', ''],
+    ['0 of 10', ''],
+  ])
+})
+
 test('a difference that may be chance keeps the current settings and offers more runs', () => {
   const answer = answerFor({ pauseMs: 15_000 }, 10, [
-    [11, 4],
+    [11, 5],
     [20, 0],
   ])
   expect(answer).toMatchObject({ verdict: 'unclear', recommended: { cell: 0 }, moreTrials: 60 })
   expect(answer.sentence).toContain('10 runs cannot tell their flap rate from that of suspicion_mult = 8')
   expect(
     answerFor({}, 10, [
-      [11, 5],
+      [11, 6],
       [20, 0],
     ]).verdict,
   ).toBe('fewer')

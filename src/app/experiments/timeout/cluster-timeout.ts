@@ -4,6 +4,7 @@ import { type BlockResult, prepareTrial } from '../../../experiments/sweep/block
 import { SETTLED_ROUNDS } from '../../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../../experiments/sweep/table.ts'
+import { judgeCells } from '../../../experiments/sweep/verdict.ts'
 import { withoutActions } from '../../../session/commands/edit-actions.ts'
 import { writeFragment } from '../../../session/share/link.ts'
 import { steadyLoss, withLoss } from '../../../sim/core/actions/steady-loss.ts'
@@ -46,8 +47,7 @@ export interface TimeoutResult {
   readonly detection: Row
   /** The mean per run. */
   readonly falsePositives: number
-  /** The confidence interval of that mean. */
-  readonly low: number
+  /** The upper end of that mean's confidence interval. */
   readonly high: number
 }
 
@@ -64,24 +64,31 @@ export function weighTimeouts(plan: SweepPlan, found: readonly BlockResult[]) {
         value: Number(detection.across),
         detection,
         falsePositives: counts[cell]?.mean ?? 0,
-        low: counts[cell]?.low ?? 0,
         high: counts[cell]?.high ?? 0,
       }),
     )
     .filter(({ detection }) => detection.trials > 0)
     .sort((a, b) => a.value - b.value)
   const lastUnsafe = results.findLastIndex(({ falsePositives }) => falsePositives > 0)
-  return { results, best: results[lastUnsafe + 1] ?? startOfPlateau(results) ?? results.at(-1) }
+  return { results, best: results[lastUnsafe + 1] ?? startOfPlateau(plan, found, results) ?? results.at(-1) }
 }
 
 /** Timeouts that are closer than this factor may look alike even while false positives are still falling. */
 const MIN_PLATEAU_RATIO = 1.5
 
 /** Returns the timeout from which false positives no longer fall, if there is one. */
-function startOfPlateau(results: readonly TimeoutResult[]): TimeoutResult | undefined {
+function startOfPlateau(
+  plan: SweepPlan,
+  found: readonly BlockResult[],
+  results: readonly TimeoutResult[],
+): TimeoutResult | undefined {
   const longest = results.at(-1)
   if (!longest) return undefined
-  const lastWorse = results.findLastIndex(({ low }) => low > longest.high)
+  const lastWorse = results.findLastIndex(({ cell }) =>
+    ['higher', 'too-few-runs'].includes(
+      judgeCells({ plan, found }, 'falsePositives', longest.cell, cell).kind,
+    ),
+  )
   return results
     .slice(lastWorse + 1)
     .find(
