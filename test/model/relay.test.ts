@@ -126,3 +126,28 @@ test('during playback, the graph draws one call per link when relay sends too ma
   expect(input.calls).toHaveLength(12 * 11)
   expect(input.messages.some(({ isSpare }) => isSpare)).toBe(false)
 })
+
+test('with relay, Next step passes over lists that bring nothing, unless its box is cleared', async () => {
+  const captionsOf = async (followsFocus) => {
+    const run = openStepping({ nodes: 5, params: ORIGINAL })
+    run.player.setFollowsFocus(followsFocus)
+    await drawAt(run, 30)
+    return stepUntil(run, /^Gossip/)
+  }
+  const captions = await captionsOf(true)
+  expect(captions.length).toBeLessThan(4)
+  for (const caption of captions) expect(caption).toContain('Receive merges')
+  expect((await captionsOf(false))[0]).toContain('Receive finds nothing newer')
+})
+
+test('a caption says why a restarted node misses a message', async () => {
+  const actions = [
+    { at: 30, kind: 'kill', node: 1 },
+    { at: 50, kind: 'restart', node: 1 },
+  ]
+  const run = openStepping({ nodes: 3, params: ORIGINAL, actions })
+  await drawAt(run, 51)
+  expect((await stepUntil(run, /is lost/)).at(-1)).toMatch(
+    /to n1, but the message is lost\. n1 has restarted since/,
+  )
+})

@@ -19,7 +19,7 @@ export const enMatrix = ({ number, plural }: Format) => ({
     },
     value: (name: string): string =>
       `Each row is one node’s list. The number counts its ${name} on a member.`,
-    timeLeft: 'Bar: time left until stale.',
+    timeLeft: 'Bar: time left until the timeout.',
 
     followed: 'Purple cells have the followed update.',
     rumour: 'Purple cells have the rumour.',

@@ -165,14 +165,14 @@ export const enSteps = ({ number, plural, list }: Format) => {
       `That alone does not end the suspicion: ${nodeName(member)}’s new incarnation is not in it.`,
     relay: {
       purpose: (from: Nodes, to: Nodes, sources: Nodes): string =>
-        `${names(from)} learned something from ${names(sources)}, so ${by(from, 'it relays its', 'they relay their')} list to ${names(to)}`,
+        `${names(from)} learned something${from.length === 1 ? ` from ${names(sources)}` : ''}, so ${by(from, 'it relays its', 'they relay their')} list to ${names(to)}`,
       onward: (nodes: Nodes): string => `That is news, so ${does(nodes, 'relays')} it.`,
     },
     /** The original system's wording, with the article's functions. */
     original: {
       gossip: (from: Nodes, to: Nodes): string => `Gossip: ${purposes.push(from, to)}`,
       purpose: (from: Nodes, to: Nodes, sources: Nodes): string =>
-        `UpdateMemberList: after news from ${names(sources)}, ${purposes.push(from, to)}`,
+        `UpdateMemberList: ${from.length === 1 ? `after news from ${names(sources)}, ` : ''}${purposes.push(from, to)}`,
       took: (newer: number): string =>
         `Receive ${newer === 0 ? 'finds nothing newer' : `merges ${entries(newer)}`}.`,
       onward: (nodes: Nodes): string => `That is news, so ${does(nodes, 'calls')} UpdateMemberList.`,
@@ -186,6 +186,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
       reconnect: (member: number): string =>
         `${nodeName(member)} was declared dead, but failed members are retried now and then.`,
     },
+    sentWhileDown: (node: number): string =>
+      `${nodeName(node)} has restarted since, and gets nothing that was meant for its old process.`,
     sentEarlier: (node: number): string => `${nodeName(node)} sent this before it went down.`,
     waits: (observer: number, member: number, time: string): string =>
       `${nodeName(observer)} waits another ${time} to hear from ${nodeName(member)}.`,
@@ -268,6 +270,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
     followsFault: 'only the fault',
     followsFaultTitle: 'Step only to what the network’s fault affects',
     followsCall: 'only the call',
+    followsNewsTitle: 'Step only to the messages that bring something newer',
     followsCallTitle: 'Step only to what comes of your call',
     /** Between two sentences. */
     space: ' ',

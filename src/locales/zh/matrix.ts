@@ -18,7 +18,7 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
       age: '每行是一个节点的局部视图：它知道的成员，以及各条目的年龄。',
     },
     value: (name) => withSpaces`每行是一个节点的列表。数字是关于各成员的${name}。`,
-    timeLeft: '横条：距过期的剩余时间。',
+    timeLeft: '横条：距超时的剩余时间。',
 
     followed: '紫色单元格已有所跟踪的更新。',
     rumour: '紫色单元格已收到谣言。',

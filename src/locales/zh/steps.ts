@@ -138,13 +138,13 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     ackLacksRefutation: (member) => `这还不能消除怀疑：其中没有 ${nodeName(member)} 的新 incarnation 编号。`,
     relay: {
       purpose: (from, to, sources) =>
-        `${names(from)} 从 ${names(sources)} 得知了新内容，于是把列表转发给 ${names(to)}`,
+        `${names(from)} ${from.length === 1 ? `从 ${names(sources)} ` : ''}得知了新内容，于是把列表转发给 ${names(to)}`,
       onward: (nodes) => `这是新内容，所以 ${names(nodes)} 随即转发。`,
     },
     original: {
       gossip: (from, to) => `Gossip：${names(from)} 把列表发给 ${names(to)}`,
       purpose: (from, to, sources) =>
-        `UpdateMemberList：${names(from)} 从 ${names(sources)} 得知更新后，把列表发给 ${names(to)}`,
+        `UpdateMemberList：${names(from)} ${from.length === 1 ? `从 ${names(sources)} ` : ''}得知更新后，把列表发给 ${names(to)}`,
       took: (newer) =>
         `Receive ${newer === 0 ? '没有发现较新的条目' : `合并了 ${number(newer)} 个较新的条目`}。`,
       onward: (nodes) => `列表有更新，所以 ${names(nodes)} 调用 UpdateMemberList。`,
@@ -155,6 +155,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       seed: (member) => `这是在重试种子节点：${nodeName(member)} 虽已被判定失效，但也许还会恢复。`,
       reconnect: (member) => `${nodeName(member)} 虽已被判定失效，但节点会不时重试失效的成员。`,
     },
+    sentWhileDown: (node) => `${nodeName(node)} 此后已重启，收不到发给它旧进程的消息。`,
     sentEarlier: (node) => `这是 ${nodeName(node)} 宕机之前发出的。`,
     waits: (observer, member, time) => `${nodeName(observer)} 还会再等 ${nodeName(member)} ${time}。`,
     wakes: (node, to) =>
@@ -223,6 +224,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     followsFault: '只看故障',
     followsFaultTitle: '只在受网络故障影响的步骤停下',
     followsCall: '只看这次联系',
+    followsNewsTitle: '只停在带来新信息的消息上',
     followsCallTitle: '只在你指定的联系引出的步骤停下',
     space: '',
   }

@@ -43,5 +43,8 @@ export function describeFailedSearch(run: Run, { steps }: Messages): string | nu
   const topic = topicOf(run)
   const subject = run.player.store.get().followsFocus && subjectAt(run, topic, run.frame)
   if (!subject) return steps.noStep.any(report.rounds)
-  return [steps.noStep[subject](report.rounds, topic.member), steps.noStep.hint].join(steps.space)
+  return [
+    steps.noStep[subject === 'relay' ? 'any' : subject](report.rounds, topic.member),
+    steps.noStep.hint,
+  ].join(steps.space)
 }

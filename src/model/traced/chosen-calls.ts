@@ -2,7 +2,8 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { callsUnderWay, openingMessage } from '../../session/steps/chosen-exchanges.ts'
+import { openingMessage } from '../../session/steps/chosen-exchanges.ts'
+import { callsUnderWay } from '../../session/steps/happenings.ts'
 import type { Step } from '../../session/steps/steps.ts'
 import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
 import { allowsOnlyCalls, type ChosenCall, isCall } from '../../sim/core/actions/chosen-calls.ts'

@@ -24,10 +24,10 @@ import { presenterFor } from '../presenters/registry.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
 import { beliefsShown, describeBelief, describeCell } from '../simulated/beliefs.ts'
 import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
+import { relays } from '../simulated/relay.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { tracedNews } from './news.ts'
-import { relays } from './relay.ts'
 import { retriesSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
@@ -63,8 +63,10 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const isFocusInTrouble = parts.detectsFailures && (parts.network.sides !== null || isTroubled(run, focus))
   const topicSides = isFocusInTrouble ? topicSidesOf(run, parts.network) : undefined
   const isUntouched = showsOpening(run)
-  // A shade is about one member, which means nothing to a newcomer until they have selected one.
-  const ownMetric = isFocusInTrouble || isOpeningRun(run) ? unshaded(metric) : metric
+  // A shade is about one member, which means nothing to a newcomer until they have selected one. The original
+  // system's key has no room to explain it.
+  const isOriginal = isOriginalSystem(run.schedule.scenario)
+  const ownMetric = isFocusInTrouble || isOpeningRun(run) || isOriginal ? unshaded(metric) : metric
   const step = reading && {
     ...showStep(run, t, reading),
     ...(spreadingUpdate(run) && { followed: null }),
@@ -110,7 +112,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     news: () => tracedNews(run, { focus, topicSides, checkVerdict: lists.checkVerdict }),
     isAboutFailure: () => isAboutFailure(run),
     relays: relays(run, focus),
-    isOriginal: isOriginalSystem(run.schedule.scenario),
+    isOriginal,
     retriesSeeds: () => retriesSeeds(run),
     describe(node) {
       const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)

@@ -25,7 +25,7 @@ import { type Call, LOST_AT, type ShownMessage } from '../cluster.ts'
 import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { infectingMessagesOf } from '../simulated/followed.ts'
-import { learnedFrom, relays, sendingFunctionOf } from './relay.ts'
+import { learnedFrom, relays, sendingFunctionOf } from '../simulated/relay.ts'
 import { isSeedRetry } from './seed-retries.ts'
 
 /** How long the marker of a lost message stays visible, in rounds. */

@@ -17,7 +17,7 @@ import { topicOf } from '../../session/topic/topic.ts'
 import { distinct } from '../../sim/core/lists.ts'
 import { SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
-import { LEFT } from '../../sim/core/records/event.ts'
+import { GONE, LEFT } from '../../sim/core/records/event.ts'
 import type { Action } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
@@ -28,7 +28,7 @@ import type { Merge } from '../lists/member-lists.ts'
 import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
-import { relaySourceOf, relays, sendingFunctionOf } from './relay.ts'
+import { relaySourceOf, relays, sendingFunctionOf } from '../simulated/relay.ts'
 import { whyStillCalled } from './seed-retries.ts'
 import { fateOf, quietReceivers, type StepReading, waitingIn } from './step.ts'
 
@@ -49,6 +49,7 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
         describeMessages,
         describeFault,
         explainDeadSender,
+        explainRestart,
         explainCall,
         describeWaiting,
         describeMerge,
@@ -174,6 +175,14 @@ function explainDeadSender({ t, step, after }: Context): string[] {
     .filter((from) => after.frame.up[from] !== 1 && after.frame.reason[from] !== LEFT)
     .slice(0, 1)
     .map(t.steps.sentEarlier)
+}
+
+/** Otherwise a running node would seem to lose messages in a network that loses none. */
+function explainRestart({ t, step, after }: Context): string[] {
+  const missed = step.happenings.find(
+    ({ node, flight }) => flight?.loss?.reason === GONE && after.frame.up[node] === 1,
+  )
+  return missed ? [t.steps.sentWhileDown(missed.node)] : []
 }
 
 function describeWaiting(context: Context): string[] {

@@ -17,7 +17,7 @@ import type { MemberLists, Merge, RowChanges } from '../lists/member-lists.ts'
 import { mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
-import { sendingFunctionOf } from './relay.ts'
+import { sendingFunctionOf } from '../simulated/relay.ts'
 
 /** A step, with the member lists just before and just after it. */
 export interface StepReading {

@@ -5,7 +5,7 @@ import { actsOf } from '../../sim/trace/queries/acts.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import type { Cursor } from '../player/cursor.ts'
-import type { StepSource } from './happenings.ts'
+import { callsUnderWay, type StepSource } from './happenings.ts'
 import { type Step, stepsOf } from './steps.ts'
 
 /** Returns the message with which the node called in that round: to the chosen partner, or else to one that it drew. */
@@ -27,14 +27,6 @@ export function openingMessage(
     .filter(({ from, seq }) => from === call.node && unprompted.includes(seq))
     .filter(({ kind }) => !onlyPings || kind === protocol.probeKinds?.ping)
   return messages.find(({ to }) => to === call.to) ?? messages[0]
-}
-
-/** Returns the calls that have been chosen by a position, and whose exchanges may not be over. */
-export function callsUnderWay({ schedule }: StepSource, position: number): readonly ChosenCall[] {
-  const roundTrip = 2 * schedule.latency.max
-  return schedule.calls.filter(
-    ({ action, until }) => action.at <= Math.ceil(position) && position <= until + roundTrip,
-  )
 }
 
 /** Next step does not wait longer than this for a delayed message. */

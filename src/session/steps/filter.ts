@@ -1,6 +1,6 @@
 /**
  * Decides which happenings are steps, and which of them are shown together. Steps follow the topic: a member that is
- * in trouble, a fault of the network, or a probe that the user chose. Without any of these, everything is a step.
+ * in trouble, a fault of the network, a probe that the user chose, or what is new among relayed lists. Without any of these, everything is a step.
  */
 import { isSuspectedOrFailed, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -10,6 +10,7 @@ import { believedSidesOf, NO_SIDE } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import type { Topic } from '../topic/topic.ts'
 import {
+  callsUnderWay,
   type Happening,
   isMessage,
   probeOf,
@@ -40,12 +41,13 @@ export function createFilter(
     const isTroubled = wasInTrouble || watch.isInTrouble()
     const subject = subjectOf(source, topic, happening.tick, isTroubled, watch.isRunning())
     if (subject === 'network') return groupingUnderFault(source, happening, beliefs)
-    if (subject === null || contacts.has(happening)) return groupingOfAll(happening)
+    if (subject === 'relay' && isMessage(happening) && happening.learned.length === 0) return null
+    if (subject !== 'member' || contacts.has(happening)) return groupingOfAll(happening)
     return groupingAbout({ watch, probes, ticksPerRound: source.trace.ticksPerRound }, happening)
   }
 }
 
-type Subject = 'member' | 'network' | null
+type Subject = 'member' | 'network' | 'relay' | null
 
 /** What the steps from a frame onwards keep to. */
 export function subjectAt(source: StepSource, topic: Topic, frame: Frame): Subject {
@@ -60,16 +62,21 @@ export function subjectAt(source: StepSource, topic: Topic, frame: Frame): Subje
 
 /** A member in trouble comes before the network if it is the topic, or has stopped. */
 function subjectOf(
-  { schedule, protocol }: StepSource,
+  source: StepSource,
   { kind }: Topic,
   tick: number,
   isTroubled: boolean,
   runs: boolean,
 ): Subject {
+  const { schedule, protocol } = source
+  const { params, code } = schedule.scenario
   const hasFault = networkFaultsAt(schedule, tick, kind).length > 0
   const comesFirst = !hasFault || kind === 'member' || !runs
   if (isTroubled && detectsFailures(protocol) && comesFirst) return 'member'
-  return hasFault ? 'network' : null
+  if (hasFault) return 'network'
+  // Most relayed lists repeat what their receiver has heard, and would bury a round's gossip. A chosen call is
+  // shown even if it brings nothing.
+  return params.spread === 'relay' && !code && callsUnderWay(source, tick).length === 0 ? 'relay' : null
 }
 
 /** Returns the happening's probe, if the user chose its target. */

@@ -1,5 +1,6 @@
 /** Lists what a viewer can step to in a round: the messages that arrive, and the timers that have an effect. */
 
+import type { ChosenCall } from '../../sim/core/actions/chosen-calls.ts'
 import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
 import { isSuspectedOrFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
@@ -51,6 +52,14 @@ const NO_RETRIES: readonly Retry[] = []
 
 /** The frame at the start of a round. The next call reuses it. */
 export const frameAtStart = createFrameReader()
+
+/** Returns the calls that have been chosen by a position, and whose exchanges may not be over. */
+export function callsUnderWay({ schedule }: StepSource, position: number): readonly ChosenCall[] {
+  const roundTrip = 2 * schedule.latency.max
+  return schedule.calls.filter(
+    ({ action, until }) => action.at <= Math.ceil(position) && position <= until + roundTrip,
+  )
+}
 
 export function isMessage({ from }: Happening): boolean {
   return from >= 0

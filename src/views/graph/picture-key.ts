@@ -33,13 +33,13 @@ function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readon
         : cluster.calls().some(({ isSeedRetry }) => isSeedRetry)
     if (hasRetries && !step) return [picture.seedRetries]
   }
-  // During a failure, the rule takes this place.
-  if (cluster.isOriginal && !step) return [cluster.isFocusInTrouble ? '' : t.steps.original.round]
   const isPurple = (node: number): boolean =>
     node !== metric.centre && cluster.observes(node) && metric.shade(node) > 0
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
+  // During a failure, the rule takes this place.
+  if (cluster.isOriginal && !step) return [cluster.isFocusInTrouble ? '' : t.steps.original.round]
   return [cluster.order.some(isPurple) ? metric.shadeKey : '']
 }
 

@@ -5,9 +5,9 @@ import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { reportAtCursor } from '../../../model/simulated/current-step.ts'
 import { useLiveValue, usePlayer } from '../../../model/use-run.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
-import { callsUnderWay } from '../../../session/steps/chosen-exchanges.ts'
 import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
 import { subjectAt } from '../../../session/steps/filter.ts'
+import { callsUnderWay } from '../../../session/steps/happenings.ts'
 import { topicOf } from '../../../session/topic/topic.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
@@ -30,7 +30,7 @@ export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: b
 }
 
 /** A number is a member. */
-type Followed = 'update' | 'network' | 'call' | number
+type Followed = 'update' | 'network' | 'relay' | 'call' | number
 
 /** Returns what the steps could keep to, whether or not the box is checked. Null unless the user is stepping. */
 function followedOf(run: Run): Followed | null {
@@ -46,6 +46,7 @@ function followedOf(run: Run): Followed | null {
 function labelsOf(subject: Followed, { steps, picture }: Messages): [brief: string, full: string] {
   if (subject === 'update') return [picture.following.only, picture.following.onlyTitle]
   if (subject === 'network') return [steps.followsFault, steps.followsFaultTitle]
+  if (subject === 'relay') return [picture.following.only, steps.followsNewsTitle]
   if (subject === 'call') return [steps.followsCall, steps.followsCallTitle]
   return [steps.follows(subject), steps.followsTitle(subject)]
 }
