@@ -11,6 +11,11 @@ const ADVISOR_OUTCOMES = ['noticed', 'falseDeaths', 'pausedDeaths']
 /** Always 0 in a protocol that detects no failures, which would look like a good result. */
 const WRONG_BELIEFS = ['falsePositives', 'falseAlarms', 'falseDeaths', 'falsePairs']
 
+/** The rates are prices, which follow what they pay for. */
+function leads(outcome: string): boolean {
+  return isFigure(outcome) && !outcome.endsWith('Rate')
+}
+
 /** Returns the outcomes to choose from. The first is the playground's figure, if the results have it. */
 export function shownOutcomes(plan: SweepPlan, found: readonly BlockResult[]): readonly string[] {
   const { measure, cells } = plan
@@ -27,5 +32,5 @@ export function shownOutcomes(plan: SweepPlan, found: readonly BlockResult[]): r
   ]
   return measuredOutcomes(plan, found)
     .filter((name) => !hidden.includes(name))
-    .sort((a, b) => Number(isFigure(b)) - Number(isFigure(a)))
+    .sort((a, b) => Number(leads(b)) - Number(leads(a)))
 }

@@ -18,6 +18,7 @@ export interface SweepTrial {
  * believed live), `messages` and `bytes` are summed over all nodes for `STEADY_ROUNDS`. `pauses` covers one
  * pause. `missed` (nodes), `told` (messages) and `weight` (bytes) cover one update until it stops spreading.
  * `number` and `share` (from 0 to 1) are fractions, which `toMillionths` turns into integers.
+ * So are `messageRate` and `byteRate`, which are per node and second.
  * `verdicts` are summed over all nodes for `HEALTHY_ROUNDS`.
  */
 export type OutcomeUnit =
@@ -34,13 +35,27 @@ export type OutcomeUnit =
   | 'weight'
   | 'number'
   | 'share'
+  | 'messageRate'
+  | 'byteRate'
 
 /**
  * Whether an outcome is one of the figures that the playground and the advisor lead with. Results that were stored
  * by an earlier version may lack them.
  */
 export function isFigure(outcome: string): boolean {
-  return ['allDetected', 'firstDetected', 'falsePositives', 'pausedFlaps'].includes(outcome)
+  return figureRankOf(outcome) >= 0
+}
+
+/** In the order in which they were added. */
+const FIGURES = [
+  ['allDetected', 'firstDetected', 'falsePositives'],
+  ['pausedFlaps'],
+  ['messageRate', 'byteRate'],
+]
+
+/** Returns a number that is higher for a figure that was added later, and −1 for any other outcome. */
+export function figureRankOf(outcome: string): number {
+  return FIGURES.findIndex((names) => names.includes(outcome))
 }
 
 export const MILLION = 1_000_000

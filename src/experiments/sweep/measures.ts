@@ -37,6 +37,7 @@ const weighing: Measure = {
     allDetected: 'ticks',
     falsePositives: 'verdicts',
     pausedFlaps: 'pauses',
+    messageRate: 'messageRate',
   },
   ranges: { pausedDeaths: [0, 1] },
   appliesTo: detectsCrashes,
@@ -74,10 +75,10 @@ const telling: Measure = {
   prepare: (scenario) => ({ scenario, tick: 0, node: null }),
 }
 
-/** The round in which half and all of the nodes have a random member's update, if it is issued in round 1. */
+/** The round in which half and all of the nodes have a random member's update, if it is issued in round 1, and the traffic before. */
 const spreading: Measure = {
   name: 'spreading',
-  outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },
+  outcomes: { allKnow: 'rounds', halfKnow: 'rounds', messageRate: 'messageRate', byteRate: 'byteRate' },
   ranges: { allKnow: [1, MAX_TRIAL_ROUNDS], halfKnow: [1, MAX_TRIAL_ROUNDS] },
   appliesTo: spreadsStamps,
   accepts: hasStamps,

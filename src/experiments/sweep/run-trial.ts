@@ -1,13 +1,22 @@
 /** Runs one trial of each measure that `measures.ts` declares. */
 
+import type { Scenario } from '../../sim/core/scenario.ts'
 import type { FastEngine } from '../../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine } from '../../sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { countNonLivePairs, createUntracedEngine } from '../cluster.ts'
+import { createCounter } from '../counters.ts'
 import { declaresDead, runUntilDetected } from '../detection-trial.ts'
 import { watchRumour } from '../rumour.ts'
 import { watchCluster } from '../watched-cluster.ts'
-import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS, SETTLED_ROUNDS, type TrialRunner } from './measure.ts'
+import {
+  HEALTHY_ROUNDS,
+  MAX_TRIAL_ROUNDS,
+  SETTLED_ROUNDS,
+  STEADY_ROUNDS,
+  type TrialRunner,
+  toMillionths,
+} from './measure.ts'
 import { runOverlayTrial } from './overlay.ts'
 
 const weighing: TrialRunner = ({ scenario, tick, node }) => {
@@ -35,7 +44,13 @@ const weighing: TrialRunner = ({ scenario, tick, node }) => {
     pausedDeaths: Math.min(1, pausedFlaps),
     pausedFlaps,
     bytes: steady.sentBytes,
+    messageRate: rateOf(steady.sent, STEADY_ROUNDS, scenario),
   }
+}
+
+/** Converts a count of all nodes to one per node and second. */
+function rateOf(count: number, rounds: number, { nodes, params }: Scenario): number | null {
+  return toMillionths((1000 * count) / (nodes * rounds * params.roundMs))
 }
 
 const telling: TrialRunner = ({ scenario }) => {
@@ -45,9 +60,24 @@ const telling: TrialRunner = ({ scenario }) => {
 
 export const spreading: TrialRunner = ({ scenario, tick: settled, node }) => {
   if (node === null) throw new Error('the trial has no source node')
-  const engine = createUntracedEngine({ scenario })
+  const ignore = (): void => undefined
+  const { recordOf, take } = createCounter(scenario.nodes, {
+    since: 0,
+    member: node,
+    onStart: ignore,
+    onChange: ignore,
+  })
+  const engine = createUntracedEngine({ scenario, recordOf })
   const last = settled + MAX_TRIAL_ROUNDS * scenario.params.ticksPerRound
+  // The first half of the warm-up has the joins.
+  engine.run(settled / 2)
+  take()
   engine.run(settled)
+  const { sent, sentBytes } = take()
+  const traffic = {
+    messageRate: rateOf(sent, SETTLED_ROUNDS / 2, scenario),
+    byteRate: rateOf(sentBytes, SETTLED_ROUNDS / 2, scenario),
+  }
   const old = stampOf(engine, node, node)
   let tick = settled
   while (tick < last && stampOf(engine, node, node) <= old) engine.run(++tick)
@@ -59,10 +89,10 @@ export const spreading: TrialRunner = ({ scenario, tick: settled, node }) => {
     const half = Math.floor(scenario.nodes / 2)
     const missed = countMissed(engine, node, newStamp, halfKnow === null ? half : 0)
     if (missed <= half) halfKnow ??= rounds(tick)
-    if (missed === 0) return { halfKnow, allKnow: rounds(tick) }
+    if (missed === 0) return { halfKnow, allKnow: rounds(tick), ...traffic }
     engine.run(tick + 1)
   }
-  return { halfKnow, allKnow: null }
+  return { halfKnow, allKnow: null, ...traffic }
 }
 
 /** Counts the nodes that lack a member's stamp. Stops counting once the limit is exceeded. */

@@ -7,7 +7,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { scriptCsv } from '../csv.ts'
 import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../statistics.ts'
 import { type BlockResult, blocksOf, measuredOutcomes, type TrialBlock } from './block.ts'
-import { isFigure, MILLION, type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
+import { figureRankOf, isFigure, MILLION, type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
 import type { Cell, SweepPlan } from './plan.ts'
 
 export interface Row {
@@ -139,7 +139,7 @@ function splitFigures(all: readonly Row[]): Record<'rows' | 'figures', readonly 
     rows: all.filter(({ outcome }) => !isFigure(outcome)),
     figures: all
       .filter(({ outcome }) => isFigure(outcome))
-      .sort((a, b) => Number(a.outcome === 'pausedFlaps') - Number(b.outcome === 'pausedFlaps')),
+      .sort((a, b) => figureRankOf(a.outcome) - figureRankOf(b.outcome)),
   }
 }
 
@@ -199,6 +199,10 @@ export function tableUnitOf(
       return { unit: 'messages/node/s', factor: 1000 / nodeMs }
     case 'bytes':
       return { unit: 'bytes/node/s', factor: 1000 / nodeMs }
+    case 'messageRate':
+      return { unit: 'messages/node/s', factor: 1 / MILLION }
+    case 'byteRate':
+      return { unit: 'bytes/node/s', factor: 1 / MILLION }
     case 'number':
       return { unit: 'number', factor: 1 / MILLION }
     case 'share':

@@ -28,7 +28,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       spreading: 'A random node issues an update, and the others gossip it.',
       telling: 'The rumour spreads until every node has stopped sending it.',
       calm: 'No node is killed.',
-      weighing: 'False positives and bytes are counted in a healthy cluster. Then a random node is killed.',
+      weighing: 'False positives and traffic are counted in a healthy cluster. Then a random node is killed.',
       growing: 'A random node issues an update, and all messages are counted until every node has it.',
       overlay:
         'The overlay is measured after 100 rounds. Then a random half of the nodes is killed, and the survivors run for 10 more.',
@@ -54,6 +54,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       lastHeard: 'Heard for the last time',
       messages: 'Messages',
       bytes: 'Bytes',
+      messageRate: 'Messages',
+      byteRate: 'Bytes',
       deadLinks: 'Links to dead nodes',
       inDegreeSd: 'Standard deviation of in-degree',
       clustering: 'Clustering coefficient',
@@ -102,7 +104,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       'These results were measured before some rules were corrected. Run the experiment again to measure the same settings under the current rules.',
     renamed: (before: string, now: string): string => `Its ${before} is now called ${now}. `,
     lacks: (renamed: readonly string[], outcomes: string): string =>
-      `These runs are from an earlier version. ${renamed.join('')}They do not have the new way of counting ${outcomes} yet.`,
+      `These runs are from an earlier version. ${renamed.join('')}They do not have this version’s count of ${outcomes} yet.`,
     complete: 'Complete the runs',
     replaces: (runs: number): string =>
       `Replace the older runs (${number(runs)})? They cannot be measured again, so download the table first if you need it.`,

@@ -141,7 +141,12 @@ const WEIGHING = { measure: 'weighing', across: FIVE_NODES, trials: 10 }
 
 test('a shorter timeout is weighed by detection time and false positives', () => {
   const results = sweep({ ...WEIGHING, lines: { name: 'tFailMs', values: [3000, 1000] } })
-  expect(shownOutcomes(results.plan, results.found)).toEqual(['allDetected', 'falsePositives', 'bytes'])
+  expect(shownOutcomes(results.plan, results.found)).toEqual([
+    'allDetected',
+    'falsePositives',
+    'bytes',
+    'messageRate',
+  ])
   expect(summaryOf(results).slice(0, 2)).toEqual([
     expect.stringMatching(
       /^With Timeout 1 s, all nodes detect a crash [\d.]+ s sooner: in 10 of 10 .*\(Timeout 3 s\).*\(Timeout 1 s\)/,

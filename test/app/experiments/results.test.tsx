@@ -86,7 +86,7 @@ test('an older result says what it lacks, and does not count it as unfinished', 
   expect(createTrialCollector(plan, older).found()).toEqual(older)
   const text = textOf({ plan, found: older })
   expect(text).toContain('Its “Detected by all” is now called “Suspected or presumed dead by all”.')
-  expect(text).toContain('the new way of counting “Detected by all” and “First detected”')
+  expect(text).toContain('this version’s count of “Detected by all” and “First detected”')
   expect(text).toContain('Suspected or presumed dead by all: The mean')
   expect(text).not.toContain('unfinished')
 })
