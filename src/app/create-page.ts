@@ -43,7 +43,7 @@ export function createPage(parts: PageParts): Page {
     layout: createStore({ hasFirstScreen: false }),
     guide: createStore(FRESH_GUIDE),
     course: createStore({ completed: null, printNavigation: null, fileWarning: null }),
-    forms: createStore({ draft: null, question: null, pasted: null }),
+    forms: createStore({ draft: null, question: null, pasted: null, leftOut: null }),
     prompt: createStore(NO_PROMPT),
     backups: createStore({ offer: null }),
     feature<State>(create: (page: Page) => State): State {

@@ -1,11 +1,9 @@
 /** The data of the chart of beliefs: what the others have believed since a crash, or lately about a live member. */
-import { range } from 'd3'
 import type { Run } from '../session/session.ts'
 import { clockAt } from '../sim/core/time/clock.ts'
 import { type BeliefSample, beliefHistoryOf } from '../sim/trace/queries/belief-history.ts'
 import { countGivenUp } from '../sim/trace/queries/detection.ts'
 import { latestCrashAt } from '../sim/trace/queries/outages.ts'
-import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
 import { type CrashGoal, isOver, progressOf } from './race/progress.ts'
 import { runTimeBase } from './simulated/actual-state.ts'
 
@@ -21,8 +19,6 @@ export interface CrashBand {
   readonly beliefs: readonly BeliefPoint[]
   /** The most observers at any time. */
   readonly observers: number
-  /** The run's total so far, at the crash, at the start of each round and at the end. */
-  readonly falsePositives: readonly { readonly ms: number; readonly count: number }[]
 }
 
 export interface CrashChart {
@@ -34,7 +30,6 @@ export interface CrashChart {
   readonly spanMs: number
   /** Where the bands end: at the cursor, or else at the end of the axis. */
   readonly endMs: number
-  readonly endsAtCursor: boolean
 }
 
 const MIN_ROUNDS = 12
@@ -69,18 +64,10 @@ export function readCrashChart(runs: readonly Run[], goal: CrashGoal, node: numb
     const { ticksPerRound, roundMs: ownRoundMs } = runTimeBase(run)
     const end = Math.min(frame.tick, tick + Math.ceil((spanMs * ticksPerRound) / ownRoundMs))
     const history = beliefHistoryOf(trace, node, tick, end)
-    if (history === null) return []
-    const roundStarts = range((Math.floor(tick / ticksPerRound) + 1) * ticksPerRound, end, ticksPerRound)
-    return {
-      ...bandOf(history, msAt),
-      falsePositives: [tick, ...roundStarts, end].map((at) => ({
-        ms: msAt(at),
-        count: falsePositivesAt(trace, at)?.givenUp ?? 0,
-      })),
-    }
+    return history === null ? [] : bandOf(history, msAt)
   })
   if (bands.length < runs.length) return null
-  return { bands, spanMs, endMs: Math.min(nowMs, spanMs), endsAtCursor: nowMs <= spanMs }
+  return { bands, spanMs, endMs: Math.min(nowMs, spanMs) }
 }
 
 /** The axis of a live member's chart. It moves on two rounds at a time, and leaves room for the beliefs' names. */
@@ -97,18 +84,14 @@ export function readRecentBeliefs(run: Run, node: number): CrashChart | null {
   if (history === null) return null
   const msAt = (tick: number): number => clockAt(tick, timeBase)
   return {
-    bands: [{ ...bandOf(history, msAt), falsePositives: [] }],
+    bands: [bandOf(history, msAt)],
     fromMs: msAt(fromTick),
     spanMs: axis * timeBase.roundMs,
     endMs: msAt(frame.tick),
-    endsAtCursor: true,
   }
 }
 
-function bandOf(
-  history: readonly BeliefSample[],
-  msAt: (tick: number) => number,
-): Omit<CrashBand, 'falsePositives'> {
+function bandOf(history: readonly BeliefSample[], msAt: (tick: number) => number): CrashBand {
   return {
     beliefs: history.map(({ tick, counts }) => ({
       ms: msAt(tick),

@@ -83,8 +83,8 @@ export interface UndoStep {
   readonly change: ScheduleChange | null
   /** Whether the step changed a setting in place, so that undoing it keeps the view too. */
   readonly isRerun?: true
-  /** Whether the step started a race, which also moved the cursor and chose the topic. */
-  readonly isRace?: true
+  /** Set if the step started a race, which also moved the cursor and chose the topic: the run, and the fault in it. */
+  readonly raced?: { readonly scenario: Scenario; readonly fault: Action | null }
   /** Whether the step opened another protocol or size, and left the faults behind. */
   readonly isSwitch?: boolean
   /** Marks the start of a gesture. `undone` is the redo stack, which returns if the gesture comes to nothing. */

@@ -264,7 +264,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const run: Common & Simulation & Recorded & Record<keyof Shown, unknown> = {
     ...createBranchCommands(parts),
     ...createIncidentCommands(parts, announce),
-    ...createRaceCommands(parts),
+    ...createRaceCommands(parts, history),
     ...createRerunCommands(parts),
     ...createScheduleCommands(parts, positionAfter),
     ...createVisitCommands(parts),

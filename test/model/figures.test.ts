@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { en as t } from '../../src/locales/en.ts'
-import { comparedFigures } from '../../src/model/figures/compared.ts'
 import { totalFigure } from '../../src/model/figures/false-positives.ts'
 import { lessonFigures, panelFigures } from '../../src/model/figures/panel.ts'
 import { traceFigures } from '../../src/model/figures/status.ts'
@@ -75,23 +74,13 @@ test('a large cluster’s counts are lower bounds, and are never rounded up', as
   expect(lineFor({ givenUp: 199_999, suspected: 0 })).toBe('False positives so far | at least | 199,999')
 })
 
-test('a comparison has short labels, and adds the traffic', async () => {
-  expect(comparedFigures(await runAt(90), null, 0, t).map(lineOf)).toEqual([
-    'Detection time | –',
-    'False positives | 0',
-    `Messages/second | ${5 * 4 * 4}`,
-  ])
-  expect(comparedFigures(await runAt(160), null, 0, t).map(lineOf)).toContain('Time to detect n3 | 1.0 s')
-})
-
 test.each([
   ['kill', 'Show the last detection'],
   ['freeze', 'Show one'],
-])('after a %s, only the panel offers “%s”', async (kind, label) => {
+])('after a %s, the panel offers “%s”', async (kind, label) => {
   const run = await runAt(160, kind)
   const actionsOf = (figures) => figures.flatMap(({ link, button }) => (link ?? button)?.label ?? [])
   expect(actionsOf(panelOf(run))).toEqual([label])
-  expect(actionsOf(comparedFigures(run, null, 0, t))).toEqual([])
 })
 
 test('only an embedded page’s summary counts failures, and it leaves out a count of zero', async () => {

@@ -12,6 +12,7 @@ import { comparisonManagerOf } from '../../src/views/compare/comparison-manager.
 import { areInSync } from '../../src/views/compare/divergence.ts'
 import { questionOf } from '../../src/views/compare/question.ts'
 import { proposalFor } from '../../src/views/compare/suggestions.ts'
+import { textsIn } from './page-text/render.tsx'
 
 const { openComparisonRun } = comparisonRuns
 const MAX_FRAMES = 20_000
@@ -71,4 +72,12 @@ export function experimentOf(scenario, difference, loss = steadyLoss(scenario)) 
 export function experimentFor(scenario, change, loss?) {
   const { difference, rerun } = proposalFor(change, scenario, registry)
   return experimentOf(rerun ?? scenario, difference, loss)
+}
+
+/** Reads an answer's bars from markup: by title, the two values. */
+export function barsIn(markup) {
+  const charts = [...markup.matchAll(/<div class="(?:gain|price)">(.*?)<\/dl>/g)].map(([, chart]) => chart)
+  return Object.fromEntries(
+    charts.map((chart) => [textsIn(chart, /<h3>(.*?)<\/h3>/g)[0], textsIn(chart, /<dd.*?>(.*?)<\/dd>/g)]),
+  )
 }

@@ -11,7 +11,6 @@ import { defaultScenario } from '../../src/session/session.ts'
 import { LIVE } from '../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
-import { RunFigures } from '../../src/views/compare/run-figures.tsx'
 import { linesBelowCaption } from '../../src/views/graph/picture-key.ts'
 import { drawnLinks } from '../../src/views/graph/styles.ts'
 import { slowTest } from '../support/cases.ts'
@@ -85,24 +84,6 @@ test('after a heal, the caption allows for the seed retries that are drawn', asy
   const cluster = await after(run, run.player.step(1))
   expect(cluster.caption().text).toContain('Seed nodes are retried')
   expect(cluster.calls()).toContainEqual(expect.objectContaining({ to: 3, isSeedRetry: true }))
-})
-
-test('a comparison states the present rate, and the bytes', async () => {
-  const rates = []
-  for (const protocol of ['timestamps', 'swim']) {
-    const run = await open(protocol, kill(4))
-    await after(run, run.player.step(30))
-    rates.push(
-      /Messages\/second (\d+) \(([\d,]+) B\/s/
-        .exec(textOf(<RunFigures run={run} race={null} side={0} />))
-        .slice(1),
-    )
-  }
-  // Four nodes make a call and answer one, four times a second. A list has four entries of eight bytes.
-  expect(rates).toEqual([
-    ['32', '1,024'],
-    ['32', expect.stringMatching(/^\d{3}$/)],
-  ])
 })
 
 test.each([

@@ -35,9 +35,10 @@ export function comparisonPlan(
   // A loss that the slider began later lasts for the whole of a trial, unless the loss is what is compared.
   const comparesLoss = steadyLoss(scenarios[0]) !== steadyLoss(scenarios[1])
   if (comparesLoss && loss !== steadyLoss(scenarios[0])) return null
+  const comparesSeeds = question.change?.name === 'seed'
   const [here, there] = scenarios.map((one) => ({
     ...withoutActions(one, registry),
-    seed: scenarios[0].seed,
+    seed: comparesSeeds ? one.seed : scenarios[0].seed,
     actions: withLoss([], comparesLoss ? steadyLoss(one) : loss) as readonly Action[],
   })) as [Scenario, Scenario]
 
@@ -54,7 +55,7 @@ export function comparisonPlan(
   const clusterAxis = { name: 'cluster', values: [first, second] }
   // The simplest plan comes first. A protocol axis would give the other protocol its default timeouts.
   const candidates = [
-    single,
+    !comparesSeeds && single,
     setting &&
       setting !== PROTOCOL && {
         ...single,
@@ -63,15 +64,19 @@ export function comparisonPlan(
     { ...common, clusters, across: sizes, lines: clusterAxis },
     { ...common, clusters, across: clusterAxis },
   ]
-  const wanted = [...new Set([here, there].map(settingsKey))].join()
+  const keys = [here, there].map(settingsKey)
+  const wanted = (comparesSeeds ? keys : [...new Set(keys)]).join()
   const plan = candidates.find((candidate) => {
     const read = readPlan(candidate, registry)
-    return read.ok && read.value.cells.map(({ scenario }) => settingsKey(scenario)).join() === wanted
+    if (!read.ok) return false
+    const { cells, measure } = read.value
+    const applies = cells.every(({ scenario }) => measure.appliesTo(scenarioDeclaration(scenario, registry)))
+    return applies && cells.map(({ scenario }) => settingsKey(scenario)).join() === wanted
   })
   return plan ? { plan, outcome: figure.outcome } : null
 }
 
-/** The measure and the outcome that count what the comparison's table shows first. */
+/** The measure and the outcome that count what the runs race for. */
 function figureFor(
   goal: Subject['goal'] | null,
   scenarios: readonly Scenario[],

@@ -11,6 +11,7 @@ import type { InputError } from '../../sim/core/result.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { describeQuestion } from '../../views/compare/question.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { ContentPage, LinkCard } from '../content-page.tsx'
 import { usePage } from '../page.ts'
@@ -27,6 +28,7 @@ import { formRoute, planRoute } from './links.ts'
 import { fitsPage, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
 import { ChangeExperiment, NewExperiment } from './plan-editor.tsx'
 import { QUESTIONS, type Question, questionOf } from './questions.ts'
+import { racedPlanOf } from './raced-plan.ts'
 import type { PlanFormProps } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
 import { isClusterTimeoutPlan } from './timeout/cluster-timeout.ts'
@@ -161,9 +163,14 @@ function Experiment({ run, form, linked, question, progress }: ExperimentProps) 
     showResults()
   }
   const asked = question && experiments.questions[question.name]
+  const raced = useMemo(
+    () => (linked && form === 'custom' ? racedPlanOf(linked.plan, registry, t) : null),
+    [linked, form, registry, t],
+  )
+  const title = raced ? describeQuestion(raced, raced.goal, t) : asked?.title
   const own = (linked && measure.names[linked.plan.measure.name]) ?? experiments.custom
   return (
-    <ContentPage heading={asked?.title ?? (form === 'timeout' ? timeout.heading : own)} parent="experiments">
+    <ContentPage heading={title ?? (form === 'timeout' ? timeout.heading : own)} parent="experiments">
       <div className="measure" ref={top} tabIndex={-1}>
         {linked?.warning && (
           <p className="refused" role="alert">
@@ -178,7 +185,13 @@ function Experiment({ run, form, linked, question, progress }: ExperimentProps) 
         {form === 'timeout' && <TimeoutAdvice progress={progress} cluster={cluster} start={start} />}
         {form === 'custom' && !linked && <NewExperiment cluster={cluster} start={start} />}
         {form === 'custom' && progress && (
-          <SweepResults progress={progress} registry={registry} wanted={outcome} question={question} />
+          <SweepResults
+            progress={progress}
+            registry={registry}
+            wanted={outcome}
+            question={question}
+            raced={raced}
+          />
         )}
       </div>
     </ContentPage>

@@ -4,7 +4,7 @@ import { type TimeoutQuestion, timeoutPlanOf, timeoutQuestionOf } from '../../ex
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Config } from '../../interop/config/read.ts'
 import type { Store } from '../../session/store.ts'
-import type { Registry } from '../../sim/core/scenario.ts'
+import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { PlanDraft } from './plan-draft.ts'
 import { isClusterTimeoutPlan } from './timeout/cluster-timeout.ts'
 
@@ -15,6 +15,8 @@ export interface FormState {
   readonly question: TimeoutQuestion | null
   /** The advisor's configuration text. It may hold secrets, so it must stay in memory. */
   readonly pasted: PastedConfig | null
+  /** The JSON of a race's plan, and the user's cluster with just the faults that the plan leaves out. */
+  readonly leftOut: { readonly text: string; readonly scenario: Scenario } | null
 }
 
 interface ChangedPlan {

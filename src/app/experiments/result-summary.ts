@@ -106,7 +106,7 @@ function companionsOf(shown: ShownResults, t: Messages): readonly string[] {
 }
 
 /** `weighing` counts neither suspicions nor wrong entries, so it says where only `calm` can tell. */
-function caveatsOf(shown: ShownResults, t: Messages): readonly string[] {
+export function caveatsOf(shown: ShownResults, t: Messages): readonly string[] {
   const { plan, found } = shown
   if (plan.measure.name !== 'weighing' || !measuredOutcomes(plan, found).includes('falsePositives')) return []
   const counts = rowsOf(shown, 'falsePositives').map(({ mean }) => Number(mean))

@@ -18,6 +18,9 @@ import { Answer, ExperimentProgress, OlderResultsNotice, type ResultsProps } fro
 import { LabelledSelect } from './form-fields.tsx'
 import { runRoute, trialUrl } from './links.ts'
 import { answerOf, FORMER_QUESTIONS, type Question, questionOf } from './questions.ts'
+import { racedAnswerOf } from './raced-answer.ts'
+import { RacedDetails } from './raced-details.tsx'
+import type { RacedPlan } from './raced-plan.ts'
 import {
   describeIntervals,
   isSameCell,
@@ -36,6 +39,8 @@ interface Props extends ResultsProps {
   readonly wanted?: string | undefined
   /** The ready-made question that has this plan. */
   readonly question?: Question | undefined
+  /** The race that the plan repeats. */
+  readonly raced?: RacedPlan | null
 }
 
 /** More dots than this overlap and are slow to draw. */
@@ -71,7 +76,14 @@ export function SweepResults(props: Props) {
   )
 }
 
-function Findings({ progress, found, registry, wanted, question }: Props & Pick<SweepTableProps, 'found'>) {
+function Findings({
+  progress,
+  found,
+  registry,
+  wanted,
+  question,
+  raced,
+}: Props & Pick<SweepTableProps, 'found'>) {
   const page = usePage()
   const t = useMessages()
   const { measure } = t
@@ -94,16 +106,24 @@ function Findings({ progress, found, registry, wanted, question }: Props & Pick<
   // hide the trend.
   const needsMean = expected.theory || showsDistributions(plan) || comparedCells(plan).length > 0
   const centre = rows[0]?.unit === 'ms' && !needsMean ? 'p50' : 'mean'
+  const racedAnswer = useMemo(
+    () => (raced && state === 'done' ? racedAnswerOf({ plan, found }, raced, registry, t) : null),
+    [raced, state, plan, found, registry, t],
+  )
   const summary = useMemo(() => {
     if (state !== 'done') return []
+    if (racedAnswer) return [[racedAnswer.gain, racedAnswer.price].filter(Boolean).join(t.steps.space)]
     const answer = question?.outcome === outcome ? answerOf(question, rows, t) : undefined
     return summarizeResults({ plan, found, outcome, centre }, t, answer)
-  }, [state, question, plan, found, outcome, rows, centre, t])
+  }, [state, question, racedAnswer, plan, found, outcome, rows, centre, t])
   const accused = useMemo(() => wrongEntriesWhereAccused({ plan, found, outcome }), [plan, found, outcome])
   const unfinished = dots.filter(({ value }) => !Number.isFinite(value)).length
   const growsWithSize =
     expected.theory === 'spread' && plan.across.name === 'nodes' && !showsDistributions(plan)
-  const heading = outcomeTitle(outcome, rows[0]?.unit, t)
+  // The chart of every run has the name of its bars. A rumour's differs, because it has the runs that died out too.
+  const barTitle =
+    outcome === 'lastHeard' ? undefined : racedAnswer?.charts[racedAnswer.outcomes.indexOf(outcome)]?.title
+  const heading = barTitle ?? outcomeTitle(outcome, rows[0]?.unit, t)
   return (
     <section className="measure-results" ref={ref} aria-label={heading}>
       <OlderResultsNotice progress={progress} />
@@ -112,6 +132,9 @@ function Findings({ progress, found, registry, wanted, question }: Props & Pick<
           <span key={paragraph} className="measure-finding">{`${paragraph} `}</span>
         ))}
       </Answer>
+      {raced && racedAnswer && (
+        <RacedDetails answer={racedAnswer} raced={raced} progress={progress} outcome={outcome} />
+      )}
       <h3>{heading}</h3>
       <p className="note">{conditions}</p>
       {width > 0 && (

@@ -54,6 +54,8 @@ export function RunPanel({ run }: RunProps) {
   const { hasAllPairs } = useCapabilities(run)
   const isPaired = useIsPaired(run)
   const embedded = useViewState(run, isEmbedded)
+  // A presented comparison has its answer on the stage. A hidden chart would still mark its node in the graph.
+  if (isPresenting && isPaired) return null
   if (isPresenting)
     return (
       <>

@@ -1,5 +1,4 @@
 /** Compare mode, in English. */
-import { nodeName } from '../node-name.ts'
 
 export const enCompare = {
   compare: {
@@ -57,11 +56,6 @@ export const enCompare = {
     each: (here: string, there: string): string => `On the left, ${here}; on the right, ${there}.`,
     marksHint: 'Messages with a ring are in only one of the two runs.',
     detectionTime: 'Detection time',
-    timeToDetect: (node: number): string => `Time to detect ${nodeName(node)}`,
-    traffic: 'Messages/second',
-    trafficTitle: (rounds: number): string =>
-      `What all nodes together have sent per second, in the last ${rounds} rounds`,
-    bytesPerSecond: (bytes: string): string => `(${bytes} B/s)`,
     oneSeed: 'This is one run.',
     measure: 'Measure over many runs',
     withoutThis: 'Compare without this',

@@ -50,6 +50,8 @@ export const enFindings = ({ number, plural, list }: Format) => ({
     traffic: either('less', 'more', (less) => `a node sends the rumour ${less} often`),
     messages: howMany((fewer) => `a node sends ${fewer} messages`),
     bytes: howMany((fewer) => `a node sends ${fewer} bytes`),
+    messageRate: howMany((fewer) => `a node sends ${fewer} messages`),
+    byteRate: howMany((fewer) => `a node sends ${fewer} bytes`),
     deadLinks: either(
       'smaller',
       'larger',
@@ -69,6 +71,17 @@ export const enFindings = ({ number, plural, list }: Format) => ({
   /** `places` is empty if it holds at all points. */
   tallyAt: (least: number, pairs: number, places: string): string =>
     `in ${least < pairs ? 'at least ' : ''}${number(least)} of ${number(pairs)} pairs of runs at ${places || 'every point'}`,
+  /** For the experiment of a race, whose answer is otherwise in the race's words. */
+  raced: {
+    sooner: (side: string, tally: string): string => `Sooner with ${side} ${tally}.`,
+    more: (side: string, tally: string): string => `More with ${side} ${tally}.`,
+    notClearlyFaster: 'Neither is clearly faster.',
+    noneFinished: 'No run has finished on either side.',
+    onlyChance: 'Only the random choices differ, so any difference is chance.',
+    means: (runs: number): string =>
+      `Each side has ${number(runs)} ${plural(runs, 'run', 'runs')}, and a bar is the mean of those that finished.`,
+    leftOut: (faults: string): string => `These runs leave out your own faults: ${faults}.`,
+  },
   moreThanChance: 'That is more than chance.',
   mayBeChance: 'The difference may be chance.',
   mayBeChanceElsewhere: 'Elsewhere, any difference may be chance.',

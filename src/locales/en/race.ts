@@ -1,5 +1,5 @@
 /** The questions and answers of a comparison, in English. */
-import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
+import type { ParameterValue, Params } from '../../sim/core/parameters/parameter.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 import type { ByName } from '../types.ts'
@@ -14,12 +14,46 @@ export const enRace = ({ number, plural }: Format) => {
     seed: (value) => `Seed ${value}`,
     nodes: (value) => `Size ${value}`,
   }
-  /** What a setting does, by its name and value. */
-  const choices: ByName<string> = {
-    'exchange push': 'With push, only the caller sends what it knows.',
-    'exchange pull': 'With pull, the caller asks for what the other knows.',
-    'exchange push-pull': 'With push-pull, both nodes of a call send what they know.',
-    'spread relay': 'With relay, a node passes every update on to all the others at once.',
+  const timesAs = (times: number | null, many: string, more: string): string => {
+    if (times === null) return more
+    return `${times === 2 ? 'twice' : `${number(times)} times`} as ${many}`
+  }
+  const calls =
+    (what: string) =>
+    ({ exchange, fanout = 1, spread, topology = 'full' }: Params): string => {
+      const peer = topology === 'full' ? 'peer' : 'neighbour'
+      const some = fanout === 1 ? `1 ${peer}` : `${fanout} ${peer}s`
+      const peers = spread === 'broadcast' ? `every ${peer}` : some
+      const relay = spread === 'relay' ? ', and relays news to all' : ''
+      if (exchange === 'pull') return `asks ${peers} for its ${what}${relay}`
+      if (exchange === 'digest') return `compares versions with ${peers}`
+      return `${exchange === 'push-pull' ? `swaps its ${what} with` : `sends its ${what} to`} ${peers}${relay}`
+    }
+  const dropped: ByName<string> = {
+    blind: 'random entries',
+    healer: 'its oldest entries',
+    swapper: 'what it has just offered',
+  }
+  /** What a node does in each round, by protocol. */
+  const sends: ByName<(params: Params) => string> = {
+    timestamps: calls('list'),
+    heartbeats: calls('list'),
+    phi: (params) => (params.carrier === 'gossip' ? calls('list')(params) : 'exchanges heartbeats directly'),
+    swim: () => 'pings 1 peer',
+    redis: () => 'pings its peers',
+    'all-to-all': () => 'sends a heartbeat to all',
+    ring: () => 'sends heartbeats along the ring',
+    central: () => 'reports to the monitor',
+    rumour: calls('rumour'),
+    'anti-entropy': calls('data'),
+    'peer-sampling': ({ policy }) => `a full view drops ${dropped[String(policy)]}`,
+  }
+  /** How a node gives a member up, by protocol, if not simply after a silence. */
+  const waits: ByName<(timeout: string, params: Params) => string> = {
+    swim: (timeout, { suspicion }) =>
+      suspicion ? `suspects a member for ${timeout} first` : 'gives up after one probe',
+    phi: (threshold) => `gives up when φ passes ${threshold}`,
+    redis: (timeout) => `suspects after ${timeout}, and a majority decides`,
   }
   return {
     /** The last four are for any difference: by what the runs race for, or without a race. */
@@ -57,37 +91,66 @@ export const enRace = ({ number, plural }: Format) => {
           `No winner: ${nodeName(node)} restarted before either run had forgotten it.`,
         spread: (_node: number): string => 'No winner: in both runs, the rumour died out before all had it.',
       },
-      won: {
-        detect: (name: string): string => `${name} detected the crash first`,
-        forget: (name: string): string => `${name} forgot the crashed node first`,
-        spread: (name: string): string => `${name} reached all nodes first`,
+      /** These and the costs are clauses. `by` is the gap, or empty. */
+      sooner: {
+        detect: (by: string): string => `a crash is detected ${by && `${by} `}sooner`,
+        forget: (by: string): string => `a crashed node is forgotten ${by && `${by} `}sooner`,
+        spread: (by: string): string => `an update reaches all nodes ${by && `${by} `}sooner`,
       },
-      after: (won: string, time: string): string => `${won}, after ${time}.`,
-      against: (won: string, time: string, other: string): string => `${won}: ${time} against ${other}.`,
-      tie: (time: string): string => `A tie: both runs took ${time}.`,
-      noRace: 'No race is under way. The table follows both runs as they play.',
-      tooRare: 'False positives can be too rare for one run to show.',
-      noWinner: 'No winner.',
-      alreadyDead: (names: string, node: number): string =>
-        `With ${names}, all had presumed ${nodeName(node)} dead before it crashed.`,
-      notListed: (names: string, node: number): string =>
-        `With ${names}, no view had ${nodeName(node)} when it crashed.`,
+      /** `times` is null if the other side has none. `isMixed` means that it sends less by the other measure. */
       costs: {
-        falsePositives: (text: string, other: string, count: number): string =>
-          `had ${falsePositives(text, count)} (a live node presumed dead), against ${other}`,
-        messagesPerSecond: (count: string, other: string): string =>
-          `recently sent ${count} messages a second, against ${other}`,
-        bytesPerSecond: (count: string, other: string): string =>
-          `recently sent ${count} bytes a second, against ${other}`,
-        messages: (count: string, other: string): string => `sent ${count} messages, against ${other}`,
+        falsePositives: (_times: number | null, _isMixed: boolean): string =>
+          'running nodes are presumed dead more often',
+        messages: (times: number | null, isMixed: boolean): string =>
+          `a node sends ${timesAs(times, 'many', 'more')} messages${isMixed ? ', although fewer bytes' : ''}`,
+        bytes: (times: number | null, isMixed: boolean): string =>
+          `a node sends ${timesAs(times, 'many', 'more')} bytes${isMixed ? ', although in fewer messages' : ''}`,
+        rumours: (times: number | null, _isMixed: boolean): string =>
+          `the rumour is sent ${timesAs(times, 'often', 'more often')}`,
       },
-      winnerPaid: (costs: readonly string[]): string => `But that run ${costs.join(', and ')}.`,
-      paid: (name: string, costs: readonly string[]): string => `${name} ${costs.join(', and ')}.`,
+      with: (name: string, clause: string): string => `With ${name}, ${clause}.`,
+      but: (clause: string): string => `But ${clause}.`,
+      tie: 'It is a tie.',
+      tooRare: 'The risk is false positives, which can be too rare for one run to show.',
+      same: 'The two runs now have the same settings.',
+      alreadyDead: (names: string, node: number): string =>
+        `No winner: with ${names}, all had presumed ${nodeName(node)} dead before it crashed.`,
+      notListed: (names: string, node: number): string =>
+        `No winner: with ${names}, no view had ${nodeName(node)} when it crashed.`,
       level: {
-        noMistakes: 'So far neither has presumed a live node dead, and their recent traffic is similar.',
-        sameMistakes: 'They have had equally many false positives, and their recent traffic is similar.',
+        noMistakes: 'Neither has presumed a running node dead.',
+        mistakes: 'Neither has clearly more false positives.',
         traffic: 'Their traffic is similar.',
       },
+    },
+    bars: {
+      titles: {
+        detect: 'Time until all detect the crash',
+        forget: 'Time until no view has the crashed node',
+        spread: 'Time until all have the update',
+        falsePositives: 'False positives',
+        messages: 'Messages per node and second',
+        bytes: 'Bytes per node and second',
+        rumours: 'Rumours sent per node',
+      },
+      inRounds: (title: string, rounds: number): string =>
+        `${title} in ${number(rounds)} ${plural(rounds, 'round', 'rounds')}`,
+      unfinished: 'not yet',
+      never: 'never',
+      spoken: (title: string, bars: readonly string[]): string => `${title}. ${bars.join('; ')}.`,
+    },
+    /** The line under a run's name. */
+    how: {
+      sends,
+      waits,
+      silence: (timeout: string): string => `gives up after ${timeout} without news`,
+      loss: (percent: number): string =>
+        percent === 0 ? 'every message arrives' : `${number(percent)}% of the messages are lost`,
+      seed: 'the same settings, with its own random choices',
+      original: 'Gossip to 1 peer; on news, UpdateMemberList to all',
+      script: 'runs a script',
+      relays: 'relays news to all',
+      joined: (sends: string, waits: string): string => `${sends}; ${waits}`,
     },
     /** Each follows the name of a run. */
     standing: {
@@ -116,15 +179,9 @@ export const enRace = ({ number, plural }: Format) => {
     },
     rows: {
       detect: (node: number): string => `Detected ${nodeName(node)}`,
-      forget: (node: number): string => `Views without ${nodeName(node)}`,
-      spread: (_node: number): string => 'Have the update',
       allIn: (time: string): string => `all, in ${time}`,
       firstDetection: 'First detection',
-      falsePositives: 'False positives',
       suspicions: 'Suspicions raised about running nodes',
-      messagesPerSecond: 'Messages a second',
-      bytesPerSecond: 'Bytes a second',
-      messages: 'Messages so far',
       deadLinks: 'Links to dead nodes',
       inDegreeDeviation: 'In-degree, std. dev.',
       clustering: 'Clustering',
@@ -134,7 +191,6 @@ export const enRace = ({ number, plural }: Format) => {
       beliefNames: { alive: 'alive', suspect: 'suspect', dead: 'dead' },
       all: (count: number): string => `all ${count}`,
       crash: 'crash',
-      until: (what: string, time: string): string => `${what} until ${time}`,
       summary: (name: string | null, alive: number, suspect: number, dead: number): string =>
         `${name === null ? '' : `${name}: `}${alive} believe it is alive, ${suspect} suspect it, and ${dead} presume it dead`,
       holders: 'Nodes that have the update',
@@ -142,20 +198,18 @@ export const enRace = ({ number, plural }: Format) => {
       point: (name: string, point: string): string => `${name}: ${point}`,
     },
     notes: {
-      timeout: (name: string, label: string, value: string): string =>
-        `${name}: ${label.toLowerCase()} ${value}.`,
       network: (name: string, latency: string): string =>
         `${name} needs a faster network, so both runs get a latency of ${latency}.`,
       detection: (name: string, node: number, note: string): string =>
         `${name}, about ${nodeName(node)}: ${note}.`,
-      lastTimestamp: (node: number): string =>
-        `A timeout counts from ${nodeName(node)}’s last timestamp, which is older than the crash.`,
-      crashTraffic: 'The traffic includes the reaction to the crash.',
+      lastTimestamp: 'A timeout counts from the last timestamp, which is older than the crash.',
+      olderNews:
+        'Loss does not help. The last news of the crashed node is just older, so its timeout ends earlier.',
+      acquainted: 'SWIM starts with all members known, so no joins are counted.',
+      joins: 'This traffic may include the joins.',
       furtherLoss: 'The loss that you added during the run comes on top, in both runs.',
       mayNeverForget: 'Nothing guarantees that every view drops a crashed node.',
       paused: 'A paused node cannot get the update until it resumes.',
-      fanout: 'The fanout is the number of nodes that each node calls in a round.',
-      choices,
     },
     buttons: {
       finish: 'Run until both finish',

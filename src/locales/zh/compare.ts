@@ -1,6 +1,5 @@
 /** Compare mode, in Chinese. */
 import type { enCompare } from '../en/compare.ts'
-import { nodeName } from '../node-name.ts'
 
 export const zhCompare: typeof enCompare = {
   compare: {
@@ -51,10 +50,6 @@ export const zhCompare: typeof enCompare = {
     each: (here, there) => `左侧 ${here}，右侧 ${there}。`,
     marksHint: '带圈的消息只出现在其中一次运行中。',
     detectionTime: '检测时间',
-    timeToDetect: (node) => `${nodeName(node)} 的检测时间`,
-    traffic: '每秒消息数',
-    trafficTitle: (rounds) => `最近 ${rounds} 轮中，所有节点平均每秒的发送总量`,
-    bytesPerSecond: (bytes) => `(${bytes} B/s)`,
     oneSeed: '这只是一次运行。',
     measure: '运行多次并测量',
     withoutThis: '对比有无此项',

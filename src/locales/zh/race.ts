@@ -1,9 +1,26 @@
 /** The questions and answers of a comparison, in Chinese. */
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import type { enRace } from '../en/race.ts'
 import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
+import type { ByName } from '../types.ts'
 
 const quoted = (name: string): string => (name.includes('“') ? name : `“${name}”`)
+
+const timesOf = (times: number | null, number: Format['number']): string =>
+  times === null ? '更多' : `是另一边的 ${number(times)} 倍`
+
+const calls =
+  (what: string) =>
+  ({ exchange, fanout = 1, spread, topology = 'full' }: Params): string => {
+    const peers = `${spread === 'broadcast' ? '所有' : ` ${fanout} 个`}${topology === 'full' ? '节点' : '邻居'}`
+    const relay = spread === 'relay' ? '，有更新即转发给全体' : ''
+    if (exchange === 'pull') return `每轮向${peers}索取${what}${relay}`
+    if (exchange === 'digest') return `每轮与${peers}比对版本`
+    return `每轮${exchange === 'push-pull' ? `与${peers}交换` : `向${peers}发送`}${what}${relay}`
+  }
+
+const DROPPED: ByName<string> = { blind: '随机条目', healer: '最旧的条目', swapper: '刚发出的条目' }
 
 export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
   questions: {
@@ -42,32 +59,75 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
       forget: (node) => `没有胜负：两边都还没有忘掉 ${nodeName(node)}，它就重启了。`,
       spread: () => '没有胜负：两边的谣言都在传遍全体之前就消失了。',
     },
-    won: {
-      detect: (name) => `${quoted(name)}先检测到宕机`,
-      forget: (name) => `${quoted(name)}先忘掉宕机节点`,
-      spread: (name) => `${quoted(name)}先传到所有节点`,
+    sooner: {
+      detect: (by) => (by ? `检测到宕机早 ${by}` : '更早检测到宕机'),
+      forget: (by) => (by ? `忘掉宕机节点早 ${by}` : '更早忘掉宕机节点'),
+      spread: (by) => (by ? `更新传遍全网快 ${by}` : '更新更快传遍全网'),
     },
-    after: (won, time) => `${won}，用时 ${time}。`,
-    against: (won, time, other) => `${won}：用时 ${time}，另一边 ${other}。`,
-    tie: (time) => `平局：两边都用时 ${time}。`,
-    noRace: '目前没有比赛。播放时，表格会跟随两边更新。',
-    tooRare: '误报可能很少见，一次运行未必看得到。',
-    noWinner: '没有胜负。',
-    alreadyDead: (names, node) => withSpaces`在${names}下，${nodeName(node)} 宕机之前就已被全体判定失效。`,
-    notListed: (names, node) => withSpaces`在${names}下，${nodeName(node)} 宕机时不在任何视图中。`,
     costs: {
-      falsePositives: (text, other) => `有 ${text} 次误报（把存活节点判定为失效），另一边 ${other} 次`,
-      messagesPerSecond: (count, other) => `最近每秒发送 ${count} 条消息，另一边 ${other} 条`,
-      bytesPerSecond: (count, other) => `最近每秒发送 ${count} 字节，另一边 ${other} 字节`,
-      messages: (count, other) => `共发送 ${count} 条消息，另一边 ${other} 条`,
+      falsePositives: () => '误报更多',
+      messages: (times, isMixed) =>
+        `节点发送的消息数${timesOf(times, number)}${isMixed ? '，不过字节数更少' : ''}`,
+      bytes: (times, isMixed) =>
+        `节点发送的字节数${timesOf(times, number)}${isMixed ? '，不过消息数更少' : ''}`,
+      rumours: (times) => `谣言的发送次数${timesOf(times, number)}`,
     },
-    winnerPaid: (costs) => `但它${costs.join('；')}。`,
-    paid: (name, costs) => `${quoted(name)}${costs.join('；')}。`,
+    with: (name, clause) => `采用${quoted(name)}时，${clause}。`,
+    but: (clause) => `但${clause}。`,
+    tie: '两边不分先后。',
+    tooRare: '风险是误报，但它可能很少见，一次运行未必看得到。',
+    same: '两边的设置现在完全相同。',
+    alreadyDead: (names, node) =>
+      withSpaces`没有胜负：在${names}下，${nodeName(node)} 宕机之前就已被全体判定失效。`,
+    notListed: (names, node) => withSpaces`没有胜负：在${names}下，${nodeName(node)} 宕机时不在任何视图中。`,
     level: {
-      noMistakes: '两边至今都没有把存活节点判定为失效，最近的流量也相近。',
-      sameMistakes: '两边误报次数相同，最近的流量也相近。',
+      noMistakes: '两边都没有出现误报。',
+      mistakes: '两边的误报没有明显差别。',
       traffic: '两边流量相近。',
     },
+  },
+  bars: {
+    titles: {
+      detect: '全体检测到宕机的耗时',
+      forget: '所有视图移除宕机节点的耗时',
+      spread: '更新传遍全网的耗时',
+      falsePositives: '误报次数',
+      messages: '每节点每秒消息数',
+      bytes: '每节点每秒字节数',
+      rumours: '每节点发送谣言的次数',
+    },
+    inRounds: (title, rounds) => `${number(rounds)} 轮内的${title}`,
+    unfinished: '尚未完成',
+    never: '未能完成',
+    spoken: (title, bars) => `${title}。${bars.join('；')}。`,
+  },
+  how: {
+    sends: {
+      timestamps: calls('列表'),
+      heartbeats: calls('列表'),
+      phi: (params) => (params.carrier === 'gossip' ? calls('列表')(params) : '直接交换心跳'),
+      swim: () => '每轮 ping 1 个节点',
+      redis: () => '互相 ping',
+      'all-to-all': () => '向所有节点发送心跳',
+      ring: () => '沿环发送心跳',
+      central: () => '向监控节点报告',
+      rumour: calls('谣言'),
+      'anti-entropy': calls('数据'),
+      'peer-sampling': ({ policy }) => `视图满时丢弃${DROPPED[String(policy)]}`,
+    },
+    waits: {
+      swim: (timeout, { suspicion }) =>
+        suspicion ? `先怀疑 ${timeout}再判定失效` : '一次探测失败即判定失效',
+      phi: (threshold) => `φ 超过 ${threshold} 即判定失效`,
+      redis: (timeout) => `${timeout}无应答即怀疑，由多数节点判定`,
+    },
+    silence: (timeout) => `${timeout}没有消息即判定失效`,
+    loss: (percent) => (percent === 0 ? '消息全部送达' : `${number(percent)}% 的消息丢失`),
+    seed: '设置相同，随机选择不同',
+    original: '每轮 Gossip 1 个节点，有更新即 UpdateMemberList',
+    script: '运行自定义代码',
+    relays: '有更新即转发给全体',
+    joined: (sends, waits) => `${sends}；${waits}`,
   },
   standing: {
     open: {
@@ -89,15 +149,9 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
   },
   rows: {
     detect: (node) => `检测到 ${nodeName(node)} 故障`,
-    forget: (node) => `不含 ${nodeName(node)} 的视图`,
-    spread: () => '得到更新',
     allIn: (time) => `全体，${time}`,
     firstDetection: '首次检测到',
-    falsePositives: '误报',
     suspicions: '运行中的节点被怀疑的次数',
-    messagesPerSecond: '每秒消息数',
-    bytesPerSecond: '每秒字节数',
-    messages: '累计消息数',
     deadLinks: '指向宕机节点的连线',
     inDegreeDeviation: '入度的标准差',
     clustering: '聚类系数',
@@ -107,7 +161,6 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     beliefNames: { alive: '存活', suspect: '可疑', dead: '失效' },
     all: (count) => `${count} 个`,
     crash: '宕机',
-    until: (what, time) => `截至 ${time}：${what}`,
     summary: (name, alive, suspect, dead) =>
       `${name === null ? '' : `${name}：`}${alive} 个认为它存活，${suspect} 个怀疑它，${dead} 个判定它失效`,
     holders: '得到更新的节点数',
@@ -115,21 +168,15 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     point: (name, point) => `${name}：${point}`,
   },
   notes: {
-    timeout: (name, label, value) => `${name}：${label} ${value}。`,
     network: (name, latency) => withSpaces`${name}需要更快的网络，因此两边的延迟都改为 ${latency}。`,
     detection: (name, node, note) => `${quoted(name)}检测 ${nodeName(node)}：${note}。`,
-    lastTimestamp: (node) => `超时从 ${nodeName(node)} 的最后一个时间戳算起，它早于宕机。`,
-    crashTraffic: '流量包含对宕机的反应。',
+    lastTimestamp: '超时从最后一个时间戳算起，它早于宕机。',
+    olderNews: '丢包并无好处：只是宕机节点的最后一条消息更旧，超时因此提前到期。',
+    acquainted: 'SWIM 启动时已知全部成员，因此不计加入集群的流量。',
+    joins: '这里的流量可能包含加入集群的消息。',
     furtherLoss: '运行中加入的丢包在两边都另外叠加。',
     mayNeverForget: '并不保证每个视图最终都会移除宕机节点。',
     paused: '暂停的节点恢复之后才能得到更新。',
-    fanout: '扇出是每个节点每轮联系的节点数。',
-    choices: {
-      'exchange push': '推模式下只有发起方发送。',
-      'exchange pull': '拉模式下只有被联系方发送。',
-      'exchange push-pull': '推拉模式下双方都发送。',
-      'spread relay': '转发时，节点立即把每条更新告诉所有其他节点。',
-    },
   },
   buttons: {
     finish: '运行到两边都完成',

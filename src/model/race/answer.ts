@@ -1,17 +1,34 @@
-/** Says who has won a race, and at what price. Every number in it is also in the table. */
+/** Answers a comparison's question with one gain and one price. */
 import type { Messages } from '../../locales/index.ts'
 import { describeDetectionTime } from '../figures/detection.ts'
-import { compact, describeCount, NO_VALUE } from '../figures/figure.ts'
-import { RATES } from '../traffic.ts'
+import { describeCount, NO_VALUE } from '../figures/figure.ts'
+import type { Price } from './costs.ts'
+import { describeCost, describePrice, type WeighedPrice, weighPrice } from './price.ts'
 import { isOver } from './progress.ts'
-import { type Both, mapBoth, type Race } from './race.ts'
-
-type Side = 0 | 1
+import { type Both, mapBoth, type Race, type Side } from './race.ts'
 
 export interface Answer {
-  /** The result; null without a race. */
-  readonly lead: string | null
-  readonly details: readonly string[]
+  /** Who is faster; null without a race. */
+  readonly gain: string | null
+  /** What that costs; null until it is known. */
+  readonly price: string | null
+  readonly charts: readonly BarChart[]
+}
+
+/** One figure of both sides. */
+export interface BarChart {
+  readonly figure: 'time' | Price
+  readonly title: string
+  readonly bars: Both<Bar>
+  /** How many pairs of runs bear it out, in an experiment. */
+  readonly tally?: string
+}
+
+export interface Bar {
+  readonly value: number
+  readonly text: string
+  /** Set while the run has not finished, so that its value is only a lower bound. */
+  readonly isOpen?: boolean
 }
 
 /** How a run stands, for the heading of its picture. */
@@ -20,9 +37,6 @@ export interface Standing {
   readonly falsePositives: string | null
 }
 
-/** Traffic varies by chance, so a smaller ratio is not called a difference. */
-const MIN_TRAFFIC_RATIO = 1.25
-
 /** Each run's time as the page shows it; null until it has finished. */
 function describeTimes({ subject, results, roundMs }: Race, t: Messages): Both<string | null> {
   return mapBoth(results, ({ progress }) => {
@@ -30,17 +44,6 @@ function describeTimes({ subject, results, roundMs }: Race, t: Messages): Both<s
     if (ms === null) return null
     if (subject?.goal !== 'spread') return describeDetectionTime(ms, t)
     return roundMs === null ? t.format.exactSeconds(ms) : t.race.rounds(ms / roundMs)
-  })
-}
-
-/** The time that each run took or, until it has finished, how many nodes it has reached. */
-export function describeProgress(race: Race, t: Messages): Both<string> {
-  const times = describeTimes(race, t)
-  return mapBoth(race.results, ({ progress }, side) => {
-    if (progress === null || progress.total === 0) return NO_VALUE
-    const time = times[side]
-    if (time === null || progress.ms === 0) return t.clusterStatus.upOf(progress.count, progress.total)
-    return t.race.rows.allIn(time)
   })
 }
 
@@ -53,33 +56,61 @@ function outcomeOf(race: Race, t: Messages): Side | 'tie' | 'void' | 'open' {
   return here < there ? 0 : 1
 }
 
-export function answerOf(race: Race, names: Both<string>, t: Messages): Answer {
+export function answerOf(race: Race, names: Both<string>, wanted: Price, t: Messages): Answer {
+  const { subject, results, rounds } = race
+  const outcome = outcomeOf(race, t)
+  const weighed = weighPrice(
+    wanted,
+    mapBoth(results, ({ costs }) => costs),
+  )
+  // A price without its gain would be half an answer.
+  const isUndecided =
+    subject !== null && outcome === 'open' && !results.every(({ progress }) => isOver(progress))
+  const faster = typeof outcome === 'number' ? outcome : null
+  return {
+    gain: describeGain(race, names, t),
+    price: isUndecided ? null : describePrice(weighed, names, faster, t),
+    charts: [...gainCharts(race, t), priceChart(weighed, rounds, t)],
+  }
+}
+
+function describeGain(race: Race, names: Both<string>, t: Messages): string | null {
   const { answer } = t.race
   const { subject, results } = race
-  if (subject === null)
-    return { lead: null, details: [answer.noRace, ...describeCosts(race, names, null, t)] }
+  // Without any progress, the update has not been written yet, or its rounds are no longer in memory.
+  if (subject === null || results.every(({ progress }) => progress === null)) return null
   const { goal, node } = subject
   const outcome = outcomeOf(race, t)
-  const times = describeTimes(race, t)
   if (outcome === 'void') {
     const early = names.filter((_, side) => results[side]?.progress?.ms === 0)
-    const already = goal === 'forget' ? answer.notListed : answer.alreadyDead
-    return { lead: answer.noWinner, details: [already(t.format.list(early), node)] }
+    return (goal === 'forget' ? answer.notListed : answer.alreadyDead)(t.format.list(early), node)
   }
-  if (outcome === 'tie')
-    return { lead: answer.tie(times[0] as string), details: describeCosts(race, names, null, t) }
-  if (outcome === 'open') {
-    // The update has not been written yet, or its rounds are no longer in memory.
-    if (results.every(({ progress }) => progress === null)) return { lead: null, details: [] }
-    if (!results.every(({ progress }) => isOver(progress)))
-      return { lead: answer.open[goal](node), details: [] }
-    return { lead: answer.abandoned[goal](node), details: describeCosts(race, names, null, t) }
+  if (outcome === 'tie') return answer.tie
+  if (outcome !== 'open') return answer.with(names[outcome], answer.sooner[goal](''))
+  return (results.every(({ progress }) => isOver(progress)) ? answer.abandoned : answer.open)[goal](node)
+}
+
+function gainCharts(race: Race, t: Messages): BarChart[] {
+  const { subject, results } = race
+  if (subject === null) return []
+  const { titles, unfinished, never } = t.race.bars
+  const times = describeTimes(race, t)
+  const bars = mapBoth(results, ({ progress }, side): Bar => {
+    if (progress === null) return { value: 0, text: NO_VALUE }
+    if (progress.ms !== null) return { value: progress.ms, text: times[side] as string }
+    return { value: progress.elapsedMs, text: progress.isAbandoned ? never : unfinished, isOpen: true }
+  })
+  return [{ figure: 'time', title: titles[subject.goal], bars }]
+}
+
+/** False positives are counted from the start of a run, so their title says for how many `rounds`. */
+export function priceChart({ price, values }: WeighedPrice, rounds: number | null, t: Messages): BarChart {
+  const { titles, inRounds } = t.race.bars
+  return {
+    figure: price,
+    title: price === 'falsePositives' && rounds ? inRounds(titles[price], rounds) : titles[price],
+    bars: mapBoth(values, (value) => ({ value: value ?? 0, text: describeCost(value, t) })),
   }
-  const time = times[outcome] as string
-  const otherTime = times[otherSide(outcome)]
-  const won = answer.won[goal](names[outcome])
-  const lead = otherTime === null ? answer.after(won, time) : answer.against(won, time, otherTime)
-  return { lead, details: describeCosts(race, names, outcome, t) }
 }
 
 export function standingsOf(race: Race, t: Messages): Both<Standing | null> {
@@ -101,50 +132,11 @@ export function standingsOf(race: Race, t: Messages): Both<Standing | null> {
       if (outcome === 'tie') return standing.tied(time)
       return outcome === side ? standing.first(time) : standing.second(time)
     }
-    const mistakes = falsePositives?.givenUp ?? 0
+    // A reckless run must not be crowned without its mistakes. They have nothing to do with spreading an update.
+    const mistakes = goal === 'detect' ? (falsePositives?.givenUp ?? 0) : 0
     return {
       text: describe(),
       falsePositives: mistakes > 0 ? t.race.falsePositives(describeCount(mistakes, t), mistakes) : null,
     }
   })
-}
-
-/** One sentence for each run that has paid more in some way, beginning with the winner, or one that says that neither has. */
-function describeCosts(race: Race, names: Both<string>, winner: Side | null, t: Messages): string[] {
-  const { answer } = t.race
-  const { results, price } = race
-  const sides: readonly Side[] = winner === 1 ? [1, 0] : [0, 1]
-  const differences = sides.flatMap((side) => {
-    const costs = extraCostsOf(race, side, t)
-    if (costs.length === 0) return []
-    return side === winner ? answer.winnerPaid(costs) : answer.paid(names[side], costs)
-  })
-  const isTrafficKnown = results.every(({ traffic }) => typeof traffic?.[price] === 'number')
-  if (differences.length > 0 || !isTrafficKnown) return differences
-  const [here, there] = mapBoth(results, ({ falsePositives }) => falsePositives?.givenUp ?? null)
-  if (here === null || there === null) return [answer.level.traffic]
-  return [here === 0 ? answer.level.noMistakes : answer.level.sameMistakes]
-}
-
-function extraCostsOf({ results, price }: Race, side: Side, t: Messages): string[] {
-  const { costs } = t.race.answer
-  const pair: Both<(typeof results)[Side]> = [results[side], results[otherSide(side)]]
-  const [mistakes, otherMistakes] = mapBoth(pair, ({ falsePositives }) => falsePositives?.givenUp ?? null)
-  // As many messages may still be far more bytes, and the other way round.
-  const measures = price === 'messages' ? [price] : [price, ...RATES]
-  const [extraTraffic] = measures.flatMap((measure) => {
-    const [sent, otherSent] = mapBoth(pair, ({ traffic }) => traffic?.[measure] ?? null)
-    const isMore = sent !== null && otherSent !== null && sent > MIN_TRAFFIC_RATIO * otherSent
-    return isMore ? costs[measure](describeCount(sent, t), describeCount(otherSent, t)) : []
-  })
-  const hasMoreMistakes = mistakes !== null && otherMistakes !== null && mistakes > otherMistakes
-  return compact([
-    hasMoreMistakes &&
-      costs.falsePositives(describeCount(mistakes, t), describeCount(otherMistakes, t), mistakes),
-    extraTraffic,
-  ])
-}
-
-function otherSide(side: Side): Side {
-  return side === 0 ? 1 : 0
 }

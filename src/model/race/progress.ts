@@ -31,6 +31,9 @@ export interface Progress {
   readonly ms: number | null
   /** Whether it can no longer finish: the node has restarted, or the rumour has died out. */
   readonly isAbandoned: boolean
+  /** When the node crashed or wrote its update, and how long ago that is. */
+  readonly startTick: number
+  readonly elapsedMs: number
 }
 
 /** Returns what two protocols both do about a crash; null if they have nothing in common. */
@@ -74,13 +77,15 @@ export function isOver(progress: Progress | null): boolean {
 
 function detectionProgress(run: Run, node: number, position: number): Progress | null {
   const detection = latestDetection(run, node, position)
-  if (!detection?.counts) return null
+  const crash = latestCrashAt(run.trace, position, node)
+  if (!crash || !detection?.counts) return null
   const { counts, ms, hasRestarted } = detection
   return {
     count: countGivenUp(counts),
     total: countAware(counts),
     ms,
     isAbandoned: hasRestarted && ms === null,
+    ...since(run, crash.tick, position),
   }
 }
 
@@ -94,7 +99,13 @@ function forgettingProgress(run: Run, node: number, position: number): Progress 
   const forgotten = history[history.findLastIndex(({ counts }) => countAware(counts) > 0) + 1]
   const timeBase = runTimeBase(run)
   const ms = forgotten ? clockAt(forgotten.tick, timeBase) - clockAt(crash.tick, timeBase) : null
-  return { count: unaware, total: observers, ms, isAbandoned: crash.endTick !== null && ms === null }
+  return {
+    count: unaware,
+    total: observers,
+    ms,
+    isAbandoned: crash.endTick !== null && ms === null,
+    ...since(run, crash.tick, position),
+  }
 }
 
 function spreadProgress(run: Run, update: Followed, position: number): Progress | null {
@@ -104,7 +115,18 @@ function spreadProgress(run: Run, update: Followed, position: number): Progress 
   const total = countUp(frameAt(trace, position))
   const rounds = roundsToReachAll(trace, curve, total)
   const ms = rounds === null ? null : rounds * runTimeBase(run).roundMs
-  return { count: curve.now.count, total, ms, isAbandoned: ms === null && hasDiedOut(run, position) }
+  return {
+    count: curve.now.count,
+    total,
+    ms,
+    isAbandoned: ms === null && hasDiedOut(run, position),
+    ...since(run, curve.first.tick, position),
+  }
+}
+
+function since(run: Run, startTick: number, position: number): Pick<Progress, 'startTick' | 'elapsedMs'> {
+  const timeBase = runTimeBase(run)
+  return { startTick, elapsedMs: clockAt(position, timeBase) - clockAt(startTick, timeBase) }
 }
 
 function hasDiedOut(run: Run, position: number): boolean {

@@ -1,17 +1,19 @@
 /**
- * The numbers of a comparison. Each run's are those that it has alone, so the answer, the table, the headings and a
+ * The numbers of a comparison. Each run's are those that it has alone, so the answer, its bars, the headings and a
  * single run's panel cannot disagree.
  */
 import type { Run } from '../../session/session.ts'
-import { spreadsRumour } from '../../session/topic/followed.ts'
 import type { FalsePositives } from '../../sim/trace/queries/failure-record.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 import { type Detection, latestDetection, tradeOffOf } from '../trade-off.ts'
-import { type ClusterTraffic, clusterTrafficOf } from '../traffic.ts'
+import { type Costs, trafficBefore } from './costs.ts'
 import { crashedNodeOf, type Progress, progressOf, type Subject, subjectOf } from './progress.ts'
 
 /** The main run's value, and the comparison run's. */
 export type Both<Value> = readonly [here: Value, there: Value]
+
+/** An index into `Both`. */
+export type Side = 0 | 1
 
 export interface RunResult {
   /** Null without a subject, and until it has begun. */
@@ -20,47 +22,46 @@ export interface RunResult {
   readonly detection: Detection | null
   /** Null for a protocol that detects no failures. */
   readonly falsePositives: FalsePositives | null
-  readonly traffic: ClusterTraffic | null
+  /** The traffic is that from before the race, so that the reaction to a crash is no part of it. */
+  readonly costs: Costs
+  readonly hasJoins: boolean
 }
 
 export interface Race {
   readonly subject: Subject | null
   readonly results: Both<RunResult>
-  /** The measure of traffic in which the price is given. */
-  readonly price: keyof ClusterTraffic
   /** The length of a round; null if it differs between the runs. */
   readonly roundMs: number | null
+  /** The rounds that have begun; null if they differ in length. */
+  readonly rounds: number | null
 }
 
-export function mapBoth<From, To>(
-  [here, there]: Both<From>,
-  map: (value: From, side: 0 | 1) => To,
-): Both<To> {
+export function mapBoth<From, To>([here, there]: Both<From>, map: (value: From, side: Side) => To): Both<To> {
   return [map(here, 0), map(there, 1)]
+}
+
+export function otherSide(side: Side): Side {
+  return side === 0 ? 1 : 0
 }
 
 /** Reads both runs at their drawn positions, which should be the same time. */
 export function readRace(run: Run, other: Run): Race {
   const subject = subjectOf(run, other)
   const crashed = crashedNodeOf(run) ?? crashedNodeOf(other)
-  const results = mapBoth([run, other], (one) => ({
-    progress: subject && progressOf(one, subject),
-    detection: crashed === null ? null : latestDetection(one, crashed),
-    falsePositives: tradeOffOf(one)?.falsePositives ?? null,
-    traffic: clusterTrafficOf(one),
-  }))
-  const { roundMs } = runTimeBase(run)
-  return {
-    subject,
-    results,
-    price: priceOf(run, other),
-    roundMs: roundMs === runTimeBase(other).roundMs ? roundMs : null,
-  }
-}
-
-function priceOf({ protocol }: Run, other: Run): keyof ClusterTraffic {
-  // Two protocols' messages differ in size.
-  if (protocol.name !== other.protocol.name) return 'bytesPerSecond'
-  // A rumour's traffic ends with it, so the faster run would soon look free.
-  return spreadsRumour(protocol) ? 'messages' : 'messagesPerSecond'
+  const results = mapBoth([run, other], (one): RunResult => {
+    const progress = subject && progressOf(one, subject)
+    const falsePositives = tradeOffOf(one)?.falsePositives ?? null
+    const { hasJoins, ...traffic } = trafficBefore(one, progress?.startTick ?? one.frame.tick)
+    return {
+      progress,
+      detection: crashed === null ? null : latestDetection(one, crashed),
+      falsePositives,
+      costs: { ...traffic, falsePositives: falsePositives?.givenUp ?? null },
+      hasJoins,
+    }
+  })
+  const { roundMs, ticksPerRound } = runTimeBase(run)
+  return roundMs === runTimeBase(other).roundMs
+    ? { subject, results, roundMs, rounds: Math.ceil(run.frame.tick / ticksPerRound) }
+    : { subject, results, roundMs: null, rounds: null }
 }

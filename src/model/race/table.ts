@@ -1,4 +1,4 @@
-/** The table of a comparison: a few rows that the answer rests on, and the other figures. */
+/** The figures of a comparison that its answer leaves out. */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { describeDetection, describeDetectionTime } from '../figures/detection.ts'
@@ -6,25 +6,28 @@ import { standingFigure } from '../figures/false-positives.ts'
 import { compact, describeCount, NO_VALUE } from '../figures/figure.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { tradeOffOf } from '../trade-off.ts'
-import { type ClusterTraffic, RATES, TRAFFIC_ROUNDS } from '../traffic.ts'
-import { describeProgress } from './answer.ts'
+import type { Answer } from './answer.ts'
+import { describeCost } from './price.ts'
 import { type Both, mapBoth, type Race, type RunResult } from './race.ts'
 
 export interface Row {
   readonly label: string
-  readonly title?: string | undefined
   readonly values: Both<string>
-  readonly areWrong?: Both<boolean>
 }
 
 export interface RaceTable {
+  /** What the runs have to show if there is no race. */
   readonly main: readonly Row[]
   readonly more: readonly Row[]
 }
 
-export function tableOf(race: Race, runs: Both<Run>, t: Messages): RaceTable {
-  const { rows } = t.race
-  const { subject, results, price } = race
+export function tableOf(
+  { subject, results }: Race,
+  { charts }: Answer,
+  runs: Both<Run>,
+  t: Messages,
+): RaceTable {
+  const { rows, bars } = t.race
   /** Null if neither run has a value. */
   const rowOf = (label: string, read: (result: RunResult, side: 0 | 1) => string | null): Row | null => {
     const values = mapBoth(results, read)
@@ -44,43 +47,24 @@ export function tableOf(race: Race, runs: Both<Run>, t: Messages): RaceTable {
   const firstDetected = rowOf(rows.firstDetection, ({ detection }) =>
     typeof detection?.firstMs === 'number' ? describeDetectionTime(detection.firstMs, t) : null,
   )
-  const mistakes = rowOf(rows.falsePositives, ({ falsePositives }) =>
-    falsePositives ? describeCount(falsePositives.givenUp, t) : null,
-  )
   const suspicions =
     results.some(({ falsePositives }) => falsePositives?.suspected) &&
     rowOf(
       rows.suspicions,
       ({ falsePositives }) => falsePositives && describeCount(falsePositives.suspected, t),
     )
-  const trafficRow = (measure: keyof ClusterTraffic): Row => ({
-    label: rows[measure],
-    title: measure === 'messages' ? undefined : t.compare.trafficTitle(TRAFFIC_ROUNDS),
-    values: mapBoth(results, ({ traffic }) => describeCount(traffic?.[measure] ?? null, t)),
-  })
-  // Either of two protocols may send fewer messages and yet more bytes.
-  const traffic: readonly (keyof ClusterTraffic)[] = price === 'bytesPerSecond' ? RATES : [price]
-  const otherTraffic = RATES.filter((one) => !traffic.includes(one))
+  const costs = (['falsePositives', 'messages', 'bytes'] as const)
+    .filter((price) => !charts.some(({ figure }) => figure === price))
+    .map((price) =>
+      rowOf(bars.titles[price], ({ costs }) =>
+        costs[price] === null ? null : describeCost(costs[price], t),
+      ),
+    )
 
-  // Without a race, these are what the runs have to show.
   const background = compact([detected, !subject && standingRow(runs, t), ...protocolRows(runs, t)])
   return {
-    main: compact([
-      subject && { label: rows[subject.goal](subject.node), values: describeProgress(race, t) },
-      ...(subject ? [] : background),
-      mistakes && {
-        ...mistakes,
-        title: t.controls.figures.falsePositivesTitle,
-        areWrong: mapBoth(results, ({ falsePositives }) => Boolean(falsePositives?.givenUp)),
-      },
-      ...traffic.map(trafficRow),
-    ]),
-    more: compact([
-      ...(subject ? background : []),
-      firstDetected,
-      suspicions,
-      ...otherTraffic.map(trafficRow),
-    ]),
+    main: subject ? [] : background,
+    more: compact([...(subject ? background : []), firstDetected, suspicions, ...costs]),
   }
 }
 

@@ -29,12 +29,12 @@ export function createRunHistory(parts: CommandContext): History {
   /** Returns the change that leads to a step's run; null if there is no room for its branch. */
   const toStep = (step: UndoStep, isUndo: boolean): Change | null => {
     const { branch, branches } = store.get()
-    const { change, isRerun, isRace, cursorTick: tick } = step
+    const { change, isRerun, raced, cursorTick: tick } = step
     if (step.branch !== branch) {
       const switched = toBranch(parts, branches[step.branch] as Branch)
       return isRerun ? { ...switched, tick, transition: 'rerun' } : switched
     }
-    if (change === null) return isRace ? { tick } : {}
+    if (change === null) return raced ? { tick } : {}
     if (!reportError(checkBranchLimit(branches)).ok) return null
     const undoing = change.kind === 'act' ? 'removal' : 'edit'
     return { ...toSchedule(parts, step.scenario, isUndo ? { ...change, kind: undoing } : change, tick), tick }
@@ -51,7 +51,7 @@ export function createRunHistory(parts: CommandContext): History {
     const change = step && toStep(step, from === 'history')
     if (!change) return wanted.caughtUp()
     const { gesture: _, ...kind } = step
-    if (change.scenario || step.isRace) cursor.store.set({ playing: false })
+    if (change.scenario || step.raced) cursor.store.set({ playing: false })
     const back = wanted.undoStep(step.cleared !== undefined)
     const caughtUp = wanted.set({
       ...change,
@@ -62,7 +62,7 @@ export function createRunHistory(parts: CommandContext): History {
     if (step.cleared) viewState.set(step.cleared)
     const isOtherRun = step.cleared !== undefined || step.scenario.protocol !== back.scenario.protocol
     // A setting or a mere comparison did not change the topic, so neither does undoing it.
-    if (isOtherRun || step.isRace || (step.change && !step.gesture)) {
+    if (isOtherRun || step.raced || (step.change && !step.gesture)) {
       // An update belongs to its run, so it returns with that run, also for a program.
       viewState.dispatch({ type: 'undo', saved: step.topic, by: isOtherRun ? 'person' : by })
       cursor.store.set({ returnPlace: step.returnPlace })

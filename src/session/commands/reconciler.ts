@@ -62,7 +62,7 @@ export interface Wanted {
   /** Like `set`, as one undo step. */
   push(
     change: Change,
-    step?: Pick<Partial<UndoStep>, 'change' | 'isRerun' | 'isRace' | 'gesture' | 'isSwitch'>,
+    step?: Pick<Partial<UndoStep>, 'change' | 'isRerun' | 'raced' | 'gesture' | 'isSwitch'>,
   ): Promise<void>
   /** Gives up a move that has not arrived. A position that came with a scenario, as a link's does, stays wanted. */
   stop(): void

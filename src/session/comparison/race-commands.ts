@@ -1,16 +1,18 @@
-/** The command that sets up a race: a comparison, together with what it needs of the main run. */
+/** The commands that set up a race, which is a comparison with what it needs of the main run, and take it back. */
 
 import { ok, type Result } from '../../sim/core/result.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { checkBranchLimit, rootBranch } from '../branches.ts'
 import { withEdits } from '../commands/edit-actions.ts'
-import type { CommandContext } from '../commands/reconciler.ts'
+import type { History } from '../commands/history.ts'
+import type { Change, CommandContext } from '../commands/reconciler.ts'
 import { toSchedule } from '../commands/schedule-commands.ts'
 import type { Comparison } from './comparison.ts'
+import { latestRaceStep, ownClusterOf } from './own-cluster.ts'
 
 export interface RaceSetup {
   readonly comparison: Comparison
-  /** The main run with a network that suits both protocols; null if it keeps its own. Validated. */
+  /** The main run with the settings that a fair race needs; null if it keeps its own. Validated. */
   readonly rerun: Scenario | null
   /** A fault for both runs; null if the race needs none. */
   readonly fault: Action | null
@@ -21,34 +23,52 @@ export interface RaceSetup {
 export interface RaceCommands {
   /** Applies the whole setup as one undo step. */
   setUpRace(setup: RaceSetup): Promise<Result<null>>
+  /** Removes the crash, the update and the settings that the latest race added, and keeps what the user did since. */
+  takeBackRace(): Promise<void>
 }
 
-export function createRaceCommands(parts: CommandContext): RaceCommands {
-  const { registry, cursor, commands, wanted, reportError } = parts
+export function createRaceCommands(parts: CommandContext, { undo }: History): RaceCommands {
+  const { registry, store, viewState, cursor, commands, wanted, reportError } = parts
+
+  /** The run that is left stays as a branch. */
+  const toRerun = (scenario: Scenario): Change => {
+    const { branches } = wanted
+    const added = rootBranch(branches.length, scenario)
+    return { branch: added.id, branches: [...branches, added], seenTick: 0, scenario, transition: 'rerun' }
+  }
 
   const setUp = async ({ comparison, rerun, fault, tick }: RaceSetup): Promise<Result<null>> => {
-    const { branches } = wanted
-    const capacity = reportError(checkBranchLimit(branches))
+    const capacity = reportError(checkBranchLimit(wanted.branches))
     if (!capacity.ok) return capacity
     const base = rerun ?? wanted.scenario
     const edited = fault && reportError(withEdits(base, [{ old: null, next: fault }], tick, registry))
     if (edited && !edited.ok) return edited
     const scenario = edited?.value.scenario ?? base
     const start = { twin: comparison, tick }
+    const raced = { scenario, fault }
     cursor.store.set({ playing: false, returnPlace: null })
-    if (rerun) {
-      const added = rootBranch(branches.length, scenario)
-      const branching = { branch: added.id, branches: [...branches, added], seenTick: 0 }
-      void wanted.push(
-        { ...start, ...branching, scenario, transition: 'rerun' },
-        { isRace: true, isRerun: true },
-      )
-    } else if (fault) {
+    if (rerun) void wanted.push({ ...start, ...toRerun(scenario) }, { raced, isRerun: true })
+    else if (fault) {
       const change = { action: fault, kind: 'act' } as const
-      void wanted.push({ ...start, ...toSchedule(parts, scenario, change) }, { isRace: true, change })
-    } else void wanted.push(start, { isRace: true })
+      void wanted.push({ ...start, ...toSchedule(parts, scenario, change) }, { raced, change })
+    } else void wanted.push(start, { raced })
     return wanted.confirm(ok(null))
   }
 
-  return { setUpRace: (setup) => commands.run(() => setUp(setup)) }
+  const takeBack = async (): Promise<void> => {
+    const { history } = store.get()
+    const step = latestRaceStep(history)
+    if (step === undefined) return
+    if (step === history.at(-1)) return undo()
+    const scenario = ownClusterOf(store.get(), registry)
+    if (scenario !== wanted.scenario && reportError(checkBranchLimit(wanted.branches)).ok)
+      void wanted.push({ ...toRerun(scenario), twin: null }, { isRerun: true })
+    viewState.dispatch({ type: 'undo', saved: step.topic, by: 'person' })
+    await wanted.caughtUp()
+  }
+
+  return {
+    setUpRace: (setup) => commands.run(() => setUp(setup)),
+    takeBackRace: () => commands.run(takeBack),
+  }
 }

@@ -3,6 +3,7 @@
 import { useId, useMemo, useState } from 'react'
 import type { Both } from '../../model/race/race.ts'
 import { useRun } from '../../model/use-run.ts'
+import { ownClusterOf } from '../../session/comparison/own-cluster.ts'
 import { peek, type RunHandle, type RunProps } from '../../session/session.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import {
@@ -32,7 +33,7 @@ import {
   unitOf,
 } from './describe-change.ts'
 import { describeQuestion } from './question.ts'
-import { startRace } from './start-race.ts'
+import { askQuestion } from './start-race.ts'
 import { activeParameters, type Proposal, proposalFor, suggestionsFor } from './suggestions.ts'
 import { describePairing } from './use-comparison.ts'
 
@@ -46,7 +47,12 @@ interface Props extends RunProps {
 export function ChangePicker({ run, otherRun, names }: Props) {
   const t = useMessages()
   const { compare } = t
-  const scenario = useRun(run, (state) => state.scenario)
+  const now = useRun(run, (state) => state.wantedScenario)
+  const history = useRun(run, (state) => state.history)
+  const scenario = useMemo(
+    () => ownClusterOf({ wantedScenario: now, history }, run.registry),
+    [now, history, run],
+  )
   const suggestions = useMemo(() => suggestionsFor(scenario, run.registry), [scenario, run])
   const close = (): void => comparisonManagerOf(peek(run)).showComparison()
   return (
@@ -67,7 +73,7 @@ export function ChangePicker({ run, otherRun, names }: Props) {
       </ul>
       <details>
         <summary>{compare.custom}</summary>
-        <ChangeForm run={run} />
+        <ChangeForm run={run} scenario={scenario} />
       </details>
       {otherRun && names && <ComparedFaults run={run} otherRun={otherRun} names={names} close={close} />}
     </section>
@@ -85,17 +91,20 @@ function QuestionButton({ run, scenario, proposal }: QuestionProps) {
   const pairing = describePairing(run, difference, t, rerun ?? scenario)
   if (pairing === null) return null
   const { question, names } = pairing
+  const latency = describeLatency(rerun ?? scenario, t)
   return (
-    <button type="button" onClick={() => void startRace(peek(run), proposal)}>
+    <button type="button" onClick={() => void askQuestion(peek(run), proposal)}>
       <strong>{describeQuestion(pairing, null, t)}</strong>{' '}
       <span>
         <Names>
           {question.change && !pairing.isLettered
             ? t.race.versus(...names)
-            : nameRuns(difference, run, t).there}
+            : nameRuns(difference, run, t, scenario).there}
         </Names>
       </span>{' '}
-      {rerun && <span className="note">{t.race.notes.network(names[1], describeLatency(rerun, t))}</span>}
+      {latency !== describeLatency(scenario, t) && (
+        <span className="note">{t.race.notes.network(names[1], latency)}</span>
+      )}
     </button>
   )
 }
@@ -103,18 +112,17 @@ function QuestionButton({ run, scenario, proposal }: QuestionProps) {
 const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
 
 /** The form that selects the one setting to change in the comparison run. */
-function ChangeForm({ run }: RunProps) {
+function ChangeForm({ run, scenario }: Omit<QuestionProps, 'proposal'>) {
   const messages = useMessages()
   const { compare } = messages
-  const scenario = useRun(run, (state) => state.scenario)
   const nodes = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: run.registry.maximumNodes })
   const parameters = [SEED, nodes, LOSS, ...activeParameters(scenario, run.registry)]
   const presets = (run.protocol.presets ?? []).length > 1 ? [PRESET] : []
   const [name, setName] = useState<string>(SEED.name)
   const [input, setInput] = useState<ParameterValue | null>(null)
   const parameter = parameters.find((one) => one.name === name)
-  const choices = choicesOf(name, parameter, run)
-  const suggested = parameter?.kind === 'number' ? suggestedNumber(parameter, run) : (choices[0] ?? '')
+  const choices = choicesOf(name, parameter, run, scenario)
+  const suggested = parameter?.kind === 'number' ? suggestedNumber(parameter, scenario) : (choices[0] ?? '')
   const { ticksPerRound, roundMs } = scenario.params
   const inRounds = isTickDuration(parameter)
   const value = input ?? (inRounds ? Number(suggested) / ticksPerRound : suggested)
@@ -125,7 +133,7 @@ function ChangeForm({ run }: RunProps) {
       className="compare-form"
       onSubmit={(event) => {
         event.preventDefault()
-        void startRace(peek(run), proposalFor({ name, value: ticks ?? value }, scenario, run.registry))
+        void askQuestion(peek(run), proposalFor({ name, value: ticks ?? value }, scenario, run.registry))
       }}
     >
       <label htmlFor={`${id}-name`}>{compare.what}</label>
@@ -174,8 +182,7 @@ function ChangeForm({ run }: RunProps) {
 }
 
 /** Suggests a value that differs from the current one. */
-function suggestedNumber(parameter: NumberParameter, run: RunHandle): number {
-  const { seed, nodes, params } = run.store.get().scenario
+function suggestedNumber(parameter: NumberParameter, { seed, nodes, params }: Scenario): number {
   const fixed: Record<string, number> = {
     seed: seed + 1,
     nodes: Math.min(parameter.maximum, 2 * nodes),
@@ -189,8 +196,8 @@ function choicesOf(
   name: string,
   parameter: Parameter | undefined,
   run: RunHandle,
+  { protocol, params }: Scenario,
 ): readonly ParameterValue[] {
-  const { protocol, params } = run.store.get().scenario
   if (name === PROTOCOL)
     return run.registry.protocols.map((one) => one.name).filter((one) => one !== protocol)
   if (name === PRESET) return (run.protocol.presets ?? []).map((one) => one.name)

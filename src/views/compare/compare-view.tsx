@@ -6,8 +6,8 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { shownView } from '../registry.ts'
 import { useShell } from '../shell.ts'
+import { AnswerStrip } from './answer-strip.tsx'
 import { ChangePicker } from './change-picker.tsx'
-import { stopComparing } from './compare-button.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
 import { currentDivergence, describeDivergence } from './divergence.ts'
 import { SideBySide } from './side-by-side.tsx'
@@ -16,7 +16,7 @@ import '../../ui/controls/form.css'
 import './compare.css'
 
 interface Props extends RunProps {
-  /** Whether the side panel shows the comparison. If not, its figures and buttons stand above the pictures. */
+  /** Whether the side panel shows the comparison. If not, its answer and buttons stand above the pictures. */
   readonly hasPanel: boolean
 }
 
@@ -37,9 +37,9 @@ export function CompareView({ run: handle, hasPanel }: Props) {
   )
   if (otherRun && comparison?.brief) {
     const names = lessonNames(run, otherRun, comparison, t)
-    return <SideBySide form="lesson" run={run} otherRun={otherRun} view={view} fullNames={names} />
+    return <SideBySide run={run} otherRun={otherRun} view={view} fullNames={names} />
   }
-  const showsBoth = otherRun !== null && pairing !== null && !isChoosing
+  const showsBoth = otherRun !== null && comparison !== null && pairing !== null && !isChoosing
   return (
     <div className="compare" data-paired={showsBoth || undefined}>
       {otherRun && <DivergenceMark run={run} otherRun={otherRun} />}
@@ -50,23 +50,15 @@ export function CompareView({ run: handle, hasPanel }: Props) {
         </p>
       )}
       {showsBoth && !hasPanel && (
-        <div className="compare-controls">
-          <button type="button" onClick={() => manager.showChooser()}>
-            {t.race.another}
-          </button>
-          <button type="button" onClick={() => void stopComparing(run)}>
-            {t.compare.end}
-          </button>
-        </div>
+        <AnswerStrip run={run} otherRun={otherRun} comparison={comparison} pairing={pairing} />
       )}
       {showsBoth ? (
         <SideBySide
-          form={hasPanel ? 'race' : 'figures'}
           run={run}
           otherRun={otherRun}
           view={view}
           fullNames={pairing.fullNames}
-          names={pairing.names}
+          pairing={pairing}
         />
       ) : (
         <ChangePicker run={run} otherRun={otherRun} names={pairing?.names} />

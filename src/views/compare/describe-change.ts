@@ -73,10 +73,14 @@ export interface RunNames {
 }
 
 /** Names the main run and the comparison run by what each has and the other does not. */
-export function nameRuns(difference: Difference, run: RunHandle, messages: Messages): RunNames {
+export function nameRuns(
+  difference: Difference,
+  run: RunHandle,
+  messages: Messages,
+  scenario = run.store.get().scenario,
+): RunNames {
   const { compare, format } = messages
   const { changes, also } = difference
-  const { scenario } = run.store.get()
   // The rest are left to `withConditions`.
   const without = subtractActions(difference.without, unsharedActions(scenario, difference, run.registry))
   const { actions } = scenario

@@ -7,6 +7,9 @@ import { LATENCY_MAX_TICKS, LATENCY_MIN_TICKS } from '../../sim/core/parameters/
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 
+/** Starts SWIM with every member known. */
+export const ACQUAINTED: Variation = { name: 'acquainted', value: true }
+
 /** Returns the changes that alter one setting. Another protocol would otherwise bring its own round and latency. */
 export function changesFor(change: Variation, scenario: Scenario, registry: Registry): readonly Variation[] {
   if (change.name !== 'protocol') return withLinkedChanges(change, scenario)
@@ -34,12 +37,12 @@ export function withNetworkFor(protocol: string, scenario: Scenario, registry: R
   return null
 }
 
-/** Omits the changes that only keep a setting. Another protocol's latency is left to `ownLatencyOf`. */
+/** Omits the changes that only keep a setting. Another protocol's latency and its start have notes of their own. */
 export function visibleChanges(changes: readonly Variation[], scenario: Scenario): readonly Variation[] {
   const isOther = changes.some(({ name, value }) => name === 'protocol' && value !== scenario.protocol)
   return withoutLinkedChanges(changes, scenario).filter(({ name, value }) => {
     const isKept = (isOther || NETWORK.includes(name)) && value === scenario.params[name]
-    return !isKept && !(isOther && LATENCY.includes(name))
+    return !isKept && !(isOther && [...LATENCY, ACQUAINTED.name].includes(name))
   })
 }
 

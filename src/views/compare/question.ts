@@ -2,6 +2,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { describeActions } from '../../model/describe-actions.ts'
+import type { Price } from '../../model/race/costs.ts'
 import { crashGoalOf, type Subject } from '../../model/race/progress.ts'
 import type { Both } from '../../model/race/race.ts'
 import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
@@ -10,7 +11,7 @@ import { withoutLinkedChanges } from '../../session/original-system.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
-import type { Declaration } from '../../sim/core/protocol.ts'
+import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
@@ -23,6 +24,8 @@ export interface Question {
   readonly change: Variation | null
   /** What the runs must race for to answer it; null if it is answered by their figures alone. */
   readonly goal: Goal | null
+  /** What a race to spread an update is paid in, and what any other is. */
+  readonly prices: { readonly spread: Price; readonly other: Price }
   /** Whether a run has a fault that the other could have too, but lacks. */
   readonly hasOwnFaults: boolean
   /** The main run's faults that the other lacks, if that is the whole difference. */
@@ -31,6 +34,9 @@ export interface Question {
 
 /** These settings are about how updates spread. Any other is about a crash. */
 const SPREAD_SETTINGS = ['exchange', 'fanout', 'spread', 'seed']
+
+/** These settings change how much is sent. Any other changes how soon a node is given up, rightly or not. */
+const TRAFFIC_SETTINGS = ['exchange', 'fanout', 'spread', 'nodes', 'roundMs']
 
 export function questionOf(
   scenario: Scenario,
@@ -45,25 +51,36 @@ export function questionOf(
   const changed = withoutLinkedChanges(changes, scenario).filter(
     ({ name, value }) => settings[name] !== value,
   )
-  if (hasOwnFaults || changed.length === 0)
-    return {
-      change: null,
-      goal: null,
-      hasOwnFaults,
-      omitted: changed.length + also.length === 0 ? omitted : [],
-    }
-  // Another protocol brings its own settings along.
-  const change =
-    changed.find(({ name }) => name === PROTOCOL) ?? (changed.length === 1 ? changed[0] : null) ?? null
   const protocols = [scenario, other].map((one) => scenarioDeclaration(one, registry))
+  // Another protocol brings its own settings along.
+  const single = changed.find(({ name }) => name === PROTOCOL) ?? (changed.length === 1 ? changed[0] : null)
+  const change = (!hasOwnFaults && single) || null
   const crash = crashGoalOf(protocols)
   const spread = scenario.protocol === other.protocol && protocols.every(spreadsUpdates) ? 'spread' : null
+  const goal = change && SPREAD_SETTINGS.includes(change.name) ? (spread ?? crash) : (crash ?? spread)
+  const traffic = trafficPriceOf(protocols)
+  const isAboutTraffic = traffic !== 'messages' || TRAFFIC_SETTINGS.includes(change?.name ?? '')
   return {
     change,
-    goal: change && SPREAD_SETTINGS.includes(change.name) ? (spread ?? crash) : (crash ?? spread),
+    goal: hasOwnFaults || changed.length === 0 ? null : goal,
+    prices: {
+      spread: traffic,
+      other: protocols.every(detectsFailures) && !isAboutTraffic ? 'falsePositives' : traffic,
+    },
     hasOwnFaults,
-    omitted: [],
+    omitted: changed.length + also.length === 0 ? omitted : [],
   }
+}
+
+function trafficPriceOf([here, there]: readonly Declaration[]): Price {
+  // Two protocols' messages differ in size.
+  if (here?.name !== there?.name) return 'bytes'
+  return here && spreadsRumour(here) ? 'rumours' : 'messages'
+}
+
+/** A race to spread an update is never paid in false positives. */
+export function priceOf({ prices }: Question, goal: Goal | null): Price {
+  return goal === 'spread' ? prices.spread : prices.other
 }
 
 /** Whether the nodes pass on each other's updates, and a healthy node writes one. SWIM's nodes do not. */

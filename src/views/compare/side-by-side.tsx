@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
 import { type Standing, standingsOf } from '../../model/race/answer.ts'
-import { type Both, readRace } from '../../model/race/race.ts'
+import { readRace } from '../../model/race/race.ts'
 import { useLive, usePlayer } from '../../model/use-run.ts'
 import { peek, type Run, type RunHandle } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
@@ -17,34 +17,32 @@ import { Captioned } from '../caption/captioned.tsx'
 import { type View, whyUnsupported } from '../registry.ts'
 import type { RunNames } from './describe-change.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
+import { describeWorkings } from './how-it-works.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from './linked-views.ts'
-import { RunFigures } from './run-figures.tsx'
-import { useBothRuns } from './use-comparison.ts'
+import { type Pairing, useBothRuns } from './use-comparison.ts'
 
 interface Props {
-  /**
-   * In a `race`, the panel has the figures, and a heading says how its run stands. Without that panel, the `figures`
-   * stand above the pictures. In a `lesson`, the text has them, and the comparison run is the earlier one and comes first.
-   */
-  readonly form: 'race' | 'figures' | 'lesson'
   readonly run: RunHandle
   readonly otherRun: RunHandle
   readonly view: View
   readonly fullNames: RunNames
-  /** What the panel calls the runs. */
-  readonly names?: Both<string>
+  /** A lesson has none: its text has the figures, and the comparison run is the earlier one and comes first. */
+  readonly pairing?: Pairing
 }
 
 /** Shows the two pictures. A narrow screen has room for one, and a switch. */
-export function SideBySide({ form, run: handle, otherRun: otherHandle, view, fullNames, names }: Props) {
+export function SideBySide({ run: handle, otherRun: otherHandle, view, fullNames, pairing }: Props) {
   const run = useLive(handle)
   const otherRun = useLive(otherHandle)
   const t = useMessages()
   const wide = useMedia(MIN_WIDTH_XL)
   const [here, there] = useMemo(createLinkedViews, [])
   const [shown, setShown] = useState<LinkedView['side']>('here')
-  const race = useBothRuns(run, form === 'lesson' ? null : otherRun, readRace)
-  const standings = form === 'race' && race ? standingsOf(race, t) : null
+  const form = pairing ? 'race' : 'lesson'
+  const race = useBothRuns(run, pairing ? otherRun : null, readRace)
+  const standings = race && standingsOf(race, t)
+  const workings =
+    pairing && describeWorkings(pairing, race?.subject?.goal ?? pairing.question.goal, run.registry, t)
   const isStarting = otherRun.frame.tick === 0 && run.frame.tick > 0
   // A caption would only repeat its heading, unless it tells a step or a round.
   const isNarrated = usePlayer(run, ({ lastMove }) => lastMove !== 'other')
@@ -52,7 +50,7 @@ export function SideBySide({ form, run: handle, otherRun: otherHandle, view, ful
     <div
       className="compare-pair"
       data-form={form}
-      data-racing={Boolean(standings && race?.subject) || undefined}
+      data-racing={race?.subject?.goal}
       data-narrated={isNarrated || undefined}
       aria-busy={!areInSync(run, otherRun)}
     >
@@ -60,12 +58,15 @@ export function SideBySide({ form, run: handle, otherRun: otherHandle, view, ful
         const { side } = linked
         const index = side === 'here' ? 0 : 1
         const [own, other] = side === 'here' ? [run, otherRun] : [otherRun, run]
-        const heading =
-          form === 'race' && names ? (
-            <RaceHeading name={names[index]} standing={standings?.[index]} />
-          ) : (
-            fullNames[side]
-          )
+        const heading = pairing ? (
+          <RaceHeading
+            name={pairing.names[index]}
+            workings={wide ? workings?.[index] : undefined}
+            standing={standings?.[index]}
+          />
+        ) : (
+          fullNames[side]
+        )
         return (
           <section key={side} aria-label={fullNames[side]}>
             {wide ? (
@@ -80,9 +81,7 @@ export function SideBySide({ form, run: handle, otherRun: otherHandle, view, ful
                 {heading}
               </button>
             )}
-            {form === 'figures' && (wide || side === shown) && (
-              <RunFigures run={own} race={race} side={index} />
-            )}
+            {workings && !wide && side === shown && <p className="workings">{workings[index]}</p>}
             <div
               className={view.scrolls ? 'compare-picture grows' : 'compare-picture'}
               inert={!wide && side !== shown}
@@ -109,9 +108,12 @@ export function SideBySide({ form, run: handle, otherRun: otherHandle, view, ful
 
 function RaceHeading({
   name,
+  workings,
   standing,
 }: {
   readonly name: string
+  /** Left out of a button, which has no room for it. */
+  readonly workings: string | undefined
   readonly standing: Standing | null | undefined
 }) {
   return (
@@ -119,6 +121,7 @@ function RaceHeading({
       <b>
         <Names>{name}</Names>
       </b>{' '}
+      {workings !== undefined && <span className="workings">{workings} </span>}
       <span className="standing" data-hold>
         <Names>{standing?.text ?? ''}</Names>
         {standing?.falsePositives && <span className="wrong"> {standing.falsePositives}</span>}

@@ -1,11 +1,16 @@
 /** Starts the race that answers a comparison's question. */
 
+import { TRAFFIC_ROUNDS } from '../../model/race/costs.ts'
 import { crashedNodeOf, type Subject } from '../../model/race/progress.ts'
 import type { Both } from '../../model/race/race.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
-import { TRAFFIC_ROUNDS } from '../../model/traffic.ts'
 import { formedTickOf } from '../../session/commands/new-cluster.ts'
-import { comparisonOf, comparisonScenario, msPerTick } from '../../session/comparison/comparison.ts'
+import {
+  comparisonOf,
+  comparisonScenario,
+  type Difference,
+  msPerTick,
+} from '../../session/comparison/comparison.ts'
 import type { RaceSetup } from '../../session/comparison/race-commands.ts'
 import type { Run } from '../../session/session.ts'
 import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
@@ -17,7 +22,7 @@ import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
 import { currentComparison } from './commands.ts'
 import { comparisonManagerOf } from './comparison-manager.ts'
-import { questionOf } from './question.ts'
+import { priceOf, questionOf } from './question.ts'
 import type { Proposal } from './suggestions.ts'
 
 /** Where a race begins, and what it takes to give it a subject. */
@@ -25,6 +30,15 @@ interface Start extends Pick<RaceSetup, 'tick' | 'fault'> {
   /** The node whose crash becomes the topic, or whose next update is to be followed. */
   readonly crashed?: number
   readonly toFollow?: number
+}
+
+/** Even a cluster that needs no joins runs for a moment before its race. */
+const MIN_ROUNDS = 4
+
+/** Asks a question of the user's own cluster, from which `proposal` must have been made. */
+export async function askQuestion(run: Run, proposal: Proposal): Promise<void> {
+  await run.takeBackRace()
+  await startRace(run, proposal)
 }
 
 /**
@@ -43,8 +57,7 @@ export async function startRace(
   const comparison = comparisonOf({ changes, without, also }, now)
   const scenario = rerun ?? run.store.get().wantedScenario
   const other = comparisonScenario(scenario, difference, run.registry)
-  const goal = other.ok && (shownGoal ?? questionOf(scenario, other.value, difference, run.registry).goal)
-  const start = other.ok && goal && startOf(run, goal, [scenario, other.value], shownGoal !== undefined)
+  const start = other.ok && startOf(run, [scenario, other.value], difference, shownGoal)
   if (!start || !mayStart(run.viewState.get(), start.fault !== null))
     return run.compare(comparison).then(manager.showComparison)
 
@@ -75,24 +88,29 @@ export function mayStart({ hide }: ViewState, addsFault: boolean): boolean {
 
 function startOf(
   run: Run,
-  goal: Subject['goal'],
   [scenario, other]: Both<Scenario>,
-  isShown: boolean,
+  difference: Difference,
+  shownGoal: Subject['goal'] | undefined,
 ): Start | null {
-  if (goal === 'spread') return startOfUpdate(run, scenario, other)
-  const earlier = crashToReplay(run, scenario, other, isShown)
+  const question = questionOf(scenario, other, difference, run.registry)
+  const goal = shownGoal ?? question.goal
+  if (goal === null) return null
+  const countsTraffic = priceOf(question, goal) !== 'falsePositives'
+  const at = freshStart(run, [scenario, other], countsTraffic ? TRAFFIC_ROUNDS : 0)
+  if (goal === 'spread') return startOfUpdate(run, other, at)
+  const earlier = crashToReplay(run, scenario, other, shownGoal !== undefined)
   if (earlier) return { tick: earlier.at + 1, fault: null, crashed: Number(earlier.node) }
   const running = runningInBoth(run, other)
   // The first node may be a seed or a monitor. A quarter of the way round, the picture has room for a label.
   const node = running[Math.ceil(running.length / 4)]
   if (node === undefined) return null
-  const at = freshStart(run, scenario, other)
   return { tick: at + 1, fault: { at, kind: 'kill', node }, crashed: node }
 }
 
-function startOfUpdate(run: Run, scenario: Scenario, other: Scenario): Start | null {
+function startOfUpdate(run: Run, other: Scenario, freshTick: number): Start | null {
   if (spreadsRumour(run.protocol)) return { tick: 0, fault: null }
-  const { trace, frame } = run
+  const { trace } = run
+  const frame = run.frameAtCursor()
   const followed = followedIn(run)
   // After a rewind, the update begins ahead of the cursor.
   const lastTick = trace.heldTo(Math.floor(frame.tick / trace.ticksPerRound)) * trace.ticksPerRound
@@ -103,7 +121,7 @@ function startOfUpdate(run: Run, scenario: Scenario, other: Scenario): Start | n
   if (first) return { tick: first.tick - (first.tick % trace.ticksPerRound), fault: null }
   const running = runningInBoth(run, other)
   const toFollow = running.find((node) => node === followed?.member) ?? running[0]
-  return toFollow === undefined ? null : { tick: freshStart(run, scenario, other), fault: null, toFollow }
+  return toFollow === undefined ? null : { tick: freshTick, fault: null, toFollow }
 }
 
 /**
@@ -111,7 +129,8 @@ function startOfUpdate(run: Run, scenario: Scenario, other: Scenario): Start | n
  * Unless it `isShown` already, one that is known to leave nothing to detect is passed over.
  */
 function crashToReplay(run: Run, scenario: Scenario, other: Scenario, isShown: boolean): Action | undefined {
-  const { trace, frame } = run
+  const { trace } = run
+  const { tick } = run.frameAtCursor()
   const isCrash = ({ kind }: Action): boolean => kind === 'kill' || kind === 'crash'
   const toDrawnTick = (tick: number): number =>
     Math.round((tick * msPerTick(scenario)) / msPerTick(run.store.get().scenario))
@@ -129,18 +148,21 @@ function crashToReplay(run: Run, scenario: Scenario, other: Scenario, isShown: b
       (action) => isCrash(action) && other.actions.some((one) => isCrash(one) && one.node === action.node),
     )
     .filter((action) => isShown || isWorthRacing(action))
-  const past = crashes.filter(({ at }) => toDrawnTick(at) < frame.tick)
-  return past.findLast(({ node }) => node === crashedNodeOf(run)) ?? past.at(-1) ?? crashes[0]
+  const past = crashes.filter(({ at }) => toDrawnTick(at) < tick)
+  return past.findLast(({ node }) => node === crashedNodeOf(run, tick)) ?? past.at(-1) ?? crashes[0]
 }
 
-function runningInBoth({ frame }: Run, other: Scenario): number[] {
+function runningInBoth(run: Run, other: Scenario): number[] {
+  const frame = run.frameAtCursor()
   return [...frame.up.keys()].filter((node) => node < other.nodes && isRunning(frame, node))
 }
 
-/** The next start of a round at which both clusters have formed, so that neither run is still joining. */
-function freshStart(run: Run, scenario: Scenario, other: Scenario): number {
-  const { roundMs, ticksPerRound } = scenario.params
-  const formedMs = [scenario, other].map((one) => formedTickOf(one, run.registry) * msPerTick(one))
+/** The next start of a round at which both clusters have formed, and have then run for `steadyRounds` of their own. */
+function freshStart(run: Run, scenarios: Both<Scenario>, steadyRounds: number): number {
+  const { roundMs, ticksPerRound } = scenarios[0].params
+  const readyMs = scenarios.map(
+    (one) => formedTickOf(one, run.registry) * msPerTick(one) + steadyRounds * one.params.roundMs,
+  )
   const nowMs = run.wantedTick * msPerTick(run.store.get().wantedScenario)
-  return Math.max(TRAFFIC_ROUNDS, Math.ceil(Math.max(nowMs, ...formedMs) / roundMs)) * ticksPerRound
+  return Math.max(MIN_ROUNDS, Math.ceil(Math.max(nowMs, ...readyMs) / roundMs)) * ticksPerRound
 }

@@ -11,12 +11,13 @@ import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { changesFor, withNetworkFor } from './protocol-change.ts'
+import { ACQUAINTED, changesFor, withNetworkFor } from './protocol-change.ts'
+import { priceOf, questionOf } from './question.ts'
 
 /** A comparison that the user can choose. */
 export interface Proposal {
   readonly difference: Difference
-  /** The main run with the network that the other protocol needs; null if it stays as it is. */
+  /** The main run with the settings that a fair race needs; null if it stays as it is. */
   readonly rerun: Scenario | null
 }
 
@@ -45,8 +46,28 @@ export function activeParameters(scenario: Scenario, registry: Registry): readon
 
 /** Proposes a comparison in which the runs differ in one setting, and in nothing else. */
 export function proposalFor(change: Variation, scenario: Scenario, registry: Registry): Proposal {
-  const rerun = change.name === 'protocol' ? withNetworkFor(String(change.value), scenario, registry) : null
-  return { difference: { ...NO_DIFFERENCE, changes: changesFor(change, rerun ?? scenario, registry) }, rerun }
+  const networked =
+    change.name === 'protocol' ? withNetworkFor(String(change.value), scenario, registry) : null
+  const main = networked ?? scenario
+  const difference = { ...NO_DIFFERENCE, changes: changesFor(change, main, registry) }
+  const other = comparisonScenario(main, difference, registry)
+  if (!other.ok) return { difference, rerun: networked }
+  const question = questionOf(main, other.value, difference, registry)
+  if (question.goal === null || priceOf(question, question.goal) === 'falsePositives')
+    return { difference, rerun: networked }
+  // SWIM's joins would be most of its traffic for a long time.
+  const acquainting = { ...NO_DIFFERENCE, changes: [ACQUAINTED] }
+  const acquainted = hasToJoin(main) ? comparisonScenario(main, acquainting, registry) : null
+  const isJoining = other.value.protocol !== main.protocol && hasToJoin(other.value)
+  return {
+    difference: isJoining ? { ...difference, changes: [...difference.changes, ACQUAINTED] } : difference,
+    rerun: acquainted?.ok ? acquainted.value : networked,
+  }
+}
+
+/** A script has its own start, which the setting does not change. */
+function hasToJoin({ params, code }: Scenario): boolean {
+  return params.acquainted === false && !code
 }
 
 /** Returns the suggestions that give a valid run, different from this one. */

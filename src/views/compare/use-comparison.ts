@@ -36,7 +36,7 @@ export function describePairing(
   if (!other.ok) return null
   const scenarios = [scenario, other.value] as const
   const question = questionOf(scenario, other.value, difference, registry)
-  const plain = nameRuns(difference, run, t)
+  const plain = nameRuns(difference, run, t, scenario)
   const short = shortNames(question, scenarios, plain, registry, t)
   return {
     question,

@@ -1,4 +1,4 @@
-/** The chart of what the other nodes have believed about a member. In a comparison, each run's false positives are below. */
+/** The chart of what the other nodes have believed about a member. */
 import './crash-chart.css'
 import { area, curveStepAfter, greatest, sum } from 'd3'
 import {
@@ -8,7 +8,6 @@ import {
   readCrashChart,
   readRecentBeliefs,
 } from '../../model/crash-chart.ts'
-import { describeCount } from '../../model/figures/figure.ts'
 import { latestDetection } from '../../model/trade-off.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import { topicOf } from '../../session/topic/topic.ts'
@@ -23,11 +22,10 @@ import { Names } from '../../ui/names.tsx'
 const BELIEFS = ['dead', 'suspect', 'alive'] as const
 type Belief = (typeof BELIEFS)[number]
 
-const NAME_PX = 15
+const NAME_PX = 17
 const BAND_PX = 24
 /** A single run has room for a scale. */
 const SINGLE_BAND_PX = 72
-const STRIP_PX = 16
 /** The chart's top margin and its axis. */
 const MARGINS_PX = 36
 const FONT_PX = 12
@@ -47,7 +45,7 @@ export function CrashChart({ node, data, names }: Props) {
   const { chart } = t.race
   const [ref, width] = useWidth<HTMLElement>()
   const zoom = fontScale()
-  const rowPx = (names ? NAME_PX + BAND_PX + STRIP_PX : SINGLE_BAND_PX) * zoom
+  const rowPx = (names ? NAME_PX + BAND_PX : SINGLE_BAND_PX) * zoom
   const fromMs = data?.fromMs ?? 0
   const heading = chart.beliefs(node)
   const summaries = (data?.bands ?? []).flatMap(({ beliefs }, row) => {
@@ -81,7 +79,6 @@ export function CrashChart({ node, data, names }: Props) {
               )}
               <g transform={`translate(0 ${names ? NAME_PX * zoom : 0})`}>
                 <Beliefs band={band} data={data} layout={layout} isSingle={!names} />
-                {names && <FalsePositives band={band} data={data} layout={layout} />}
               </g>
             </g>
           ))
@@ -182,32 +179,4 @@ function longestMajority(
     else stretches.push([point.ms, toMs])
   })
   return greatest(stretches, ([fromMs, toMs]) => toMs - fromMs)
-}
-
-/** The running total, on one scale for all runs. Its label is that scale. */
-function FalsePositives({ band, data: { bands, endMs, endsAtCursor }, layout: { x, right } }: BandProps) {
-  const t = useMessages()
-  const totalOf = ({ falsePositives }: CrashBand): number => falsePositives.at(-1)?.count ?? 0
-  const total = totalOf(band)
-  if (total === 0) return null
-  const zoom = fontScale()
-  const [top, height] = [(BAND_PX + 1) * zoom, (STRIP_PX - 2) * zoom]
-  const most = Math.max(...bands.map(totalOf))
-  const wedge = area<CrashBand['falsePositives'][number]>(
-    ({ ms }) => x(ms),
-    top,
-    ({ count }) => top + (height * count) / most,
-  )
-  const count = t.race.falsePositives(describeCount(total, t), total)
-  const label = endsAtCursor ? count : t.race.chart.until(count, t.format.exactSeconds(endMs))
-  // The label stands after the wedge, and slides over it when it reaches the chart's edge.
-  const labelX = Math.min(x(endMs) + 4, right - widthInEms(label, true) * FONT_PX * zoom)
-  return (
-    <>
-      <path className="layer mistakes" d={wedge(band.falsePositives) ?? ''} />
-      <text className="mistakes" x={labelX} y={top + height - 2 * zoom}>
-        {label}
-      </text>
-    </>
-  )
 }

@@ -11,7 +11,7 @@ import { suggestionsFor } from '../../../src/views/compare/suggestions.ts'
 import { describePairing } from '../../../src/views/compare/use-comparison.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain, textsIn } from '../../support/page-text/render.tsx'
-import { showComparison } from '../../support/race.ts'
+import { barsIn, showComparison } from '../../support/race.ts'
 import { stubWidth } from '../../support/width.ts'
 
 stubWidth(320)
@@ -45,7 +45,9 @@ test.each([en, zh])('the question is said once, and each answer as the panel sho
     const heard = hear()
     expect(heard.replaceAll(' ', '')).toContain(answer.replaceAll(' ', ''))
     expect(heard).not.toContain(shown(/<h2>(.*?)<\/h2>/g))
-    answers.add(answer)
+    const [times] = Object.values(barsIn(markupOf(<ComparisonPanel run={run} />, t)))
+    for (const time of times) expect(heard).toContain(time)
+    answers.add(times.join())
   }
   expect(answers.size).toBe(2)
 })

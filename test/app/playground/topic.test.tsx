@@ -12,6 +12,7 @@ import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
 import { en as t } from '../../../src/locales/en.ts'
 import { faultsInForce } from '../../../src/model/faults-in-force.ts'
 import { showOne } from '../../../src/model/figures/false-positives.ts'
+import { readRace } from '../../../src/model/race/race.ts'
 import { readCluster } from '../../../src/model/read.ts'
 import { pendingCalls, possiblePartners } from '../../../src/model/traced/chosen-calls.ts'
 import { tradeOffOf } from '../../../src/model/trade-off.ts'
@@ -22,7 +23,6 @@ import { perObject } from '../../../src/sim/core/per-object.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { ReturnButton } from '../../../src/views/caption/captioned.tsx'
-import { RunFigures } from '../../../src/views/compare/run-figures.tsx'
 import { FollowPanel } from '../../../src/views/follow/follow-panel.tsx'
 import { SMALL_REGISTRY } from '../../session/samples/stub-cluster.ts'
 import { share, slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
@@ -366,7 +366,7 @@ test('every panel keeps the detection time when a link highlights a healthy memb
   await run.player.step(6)
   await pageOf(run)
   expect((await pageOf(run)).figures).toContain('until all presumed n3 dead')
-  expect(plain(markupOf(<RunFigures run={run} race={null} side={0} />, t))).toContain('Time to detect n3')
+  expect(readRace(run, run).subject).toEqual({ goal: 'detect', node: 3 })
   expect(plain(markupOf(<TradeOffFigures run={run} isInLesson />, t))).toContain('n3 detected by all')
 })
 

@@ -2,6 +2,7 @@ import { mean } from 'd3'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
+import { answerOf } from '../../../src/model/race/answer.ts'
 import { readRace } from '../../../src/model/race/race.ts'
 import { tableOf } from '../../../src/model/race/table.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
@@ -79,14 +80,19 @@ test('a comparison has the overlay’s measures, and none of failure detection',
   const [run, otherRun] = await Promise.all(
     ['healer', 'blind'].map((policy) => open(16, 9 * ROUND, { policy }, killOdd(16, ROUND))),
   )
-  const { main, more } = tableOf(readRace(run, otherRun), [run, otherRun], en)
-  expect([...main, ...more].map(({ label }) => label)).toEqual([
-    'Views without n15',
-    'Messages a second',
+  const race = readRace(run, otherRun)
+  const answer = answerOf(race, ['Healer', 'Blind'], 'messages', en)
+  const { main, more } = tableOf(race, answer, [run, otherRun], en)
+  expect([
+    ...answer.charts.map(({ title }) => title),
+    ...[...main, ...more].map(({ label }) => label),
+  ]).toEqual([
+    'Time until no view has the crashed node',
+    'Messages per node and second',
     'Links to dead nodes',
     'In-degree, std. dev.',
     'Clustering',
-    'Bytes a second',
+    'Bytes per node and second',
   ])
 })
 

@@ -30,7 +30,10 @@ describe.each([
       const { params } = scenarioOf({
         protocol: declaration.name,
         nodes: base.nodes,
-        params: paramsForProtocol(main, declaration.name, WORKER_REGISTRY),
+        params: {
+          ...paramsForProtocol(main, declaration.name, WORKER_REGISTRY),
+          ...(declaration.name === 'swim' && { acquainted: true }),
+        },
       })
       const other = comparisonScenario(main, difference, WORKER_REGISTRY).value
       expect(other.params).toEqual(params)

@@ -1,13 +1,15 @@
 /** A question starts a race, whose panel says what the two runs say alone. */
 import { describe, expect, test } from 'vitest'
 import { ComparisonPanel } from '../../../src/app/playground/comparison/comparison-panel.tsx'
+import { withSetting } from '../../../src/app/playground/controls/changes.ts'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
 import { hasBeliefChart, TopicSection } from '../../../src/app/playground/topic-section.tsx'
 import { simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { faultsInForce } from '../../../src/model/faults-in-force.ts'
-import { describeCount } from '../../../src/model/figures/figure.ts'
+import { describeCost } from '../../../src/model/race/price.ts'
+import { formedTickOf } from '../../../src/session/commands/new-cluster.ts'
 import { comparisonOf, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
 import { followedIn } from '../../../src/session/topic/followed.ts'
@@ -24,7 +26,7 @@ import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain, textsIn } from '../../support/page-text/render.tsx'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
-import { showComparison } from '../../support/race.ts'
+import { barsIn, showComparison } from '../../support/race.ts'
 import { stubWidth } from '../../support/width.ts'
 
 stubWidth(320)
@@ -40,7 +42,8 @@ function panelOf(run, t = en) {
     text: plain(markup),
     question: textsIn(markup, /<h2>(.*?)<\/h2>/g)[0],
     answer: textsIn(markup, /<p class="comparison-answer".*?>(.*?)<\/p>/g)[0],
-    names: textsIn(markup, /<th scope="col">(.*?)<\/th>/g).slice(0, 2),
+    names: textsIn(markup, /<dt>(.*?)<\/dt>/g).slice(0, 2),
+    bars: barsIn(markup),
     rows: Object.fromEntries(rows.map(([, label, ...cells]) => [plain(label), cells.map(plain)])),
     buttons: textsIn(markup, /<button type="button">(.*?)<\/button>/g),
   }
@@ -59,15 +62,6 @@ function alone(scenario, rounds, update) {
   const { ticksPerRound, roundMs } = scenario.params
   const chunks = play(scenario, rounds)
   const trace = traceOf(scenario, chunks)
-  const sent = { messages: 0, bytes: 0, total: 0 }
-  hear(chunks, {
-    send(tick, _from, _seq, _to, _due, _kind, bytes) {
-      sent.total++
-      if (tick < (rounds - 4) * ticksPerRound) return
-      sent.messages += 1000 / (4 * roundMs)
-      sent.bytes += (bytes * 1000) / (4 * roundMs)
-    },
-  })
   const kill = scenario.actions.find(({ kind }) => kind === 'kill')
   const member = update?.member ?? kill?.node
   const isDetector = detectsFailures(DECLARATIONS.find(({ name }) => name === scenario.protocol))
@@ -89,72 +83,81 @@ function alone(scenario, rounds, update) {
     else if (!update && !isDetector) finished = null
   }
   const roundOf = (tick) => Math.floor(tick / ticksPerRound)
+  // Traffic is that of the last 12 rounds before the race, without those in which the cluster was forming.
+  const lastRound = roundOf(begun ?? rounds * ticksPerRound)
+  const firstRound = Math.min(
+    lastRound - 1,
+    Math.max(lastRound - 12, roundOf(formedTickOf(scenario, registry))),
+  )
+  const sent = { messages: 0, bytes: 0, rumours: 0 }
+  const kinds = DECLARATIONS.find(({ name }) => name === scenario.protocol).messageKinds
+  hear(chunks, {
+    send(tick, _from, _seq, _to, _due, kind, bytes) {
+      if (kinds[kind].name === 'rumour') sent.rumours++
+      if (roundOf(tick) < firstRound || roundOf(tick) >= lastRound) return
+      sent.messages++
+      sent.bytes += bytes
+    },
+  })
+  const nodeSeconds = (scenario.nodes * (lastRound - firstRound) * roundMs) / 1000
   const took = update
     ? roundOf(finished) - roundOf(begun) + 1
     : Math.floor((finished - begun) * msPerTick(scenario))
   const time = plain(update ? en.race.rounds(took) : en.format.roughly(took))
   return {
-    ...sent,
+    messages: lastRound > 0 ? sent.messages / nodeSeconds : null,
+    bytes: lastRound > 0 ? sent.bytes / nodeSeconds : null,
+    rumours: sent.rumours / scenario.nodes,
     falsePositives: isDetector ? simulate(scenario, { rounds }).falsePositives : null,
     finishedRound: finished === null ? null : roundOf(finished) + 1,
     took: finished === null ? Number.POSITIVE_INFINITY : took,
     time: finished === null ? null : time,
-    cell: finished === null ? `${count} of ${total}` : `all, in ${time}`,
   }
 }
 
-const numberIn = (cell) => Number(cell.replaceAll(',', '').replace('K', 'e3'))
+const PRICES = {
+  'False positives': 'falsePositives',
+  'Messages per node and second': 'messages',
+  'Bytes per node and second': 'bytes',
+  'Rumours sent per node': 'rumours',
+}
 
-/** Checks the table and the answer at the cursor, and returns both runs' own figures. */
+/** Checks the bars, the table and the answer at the cursor, and returns both runs' own figures. */
 function expectAgreement(run, otherRun) {
   const round = run.frame.tick / run.trace.ticksPerRound
   const scenarios = [run, otherRun].map(({ store }) => store.get().scenario)
   const both = scenarios.map((scenario) => alone(scenario, round, followedIn(run)))
-  const { answer, names, rows } = panelOf(run)
+  const { answer, names, bars, rows } = panelOf(run)
   expect(panelOf(run, zh).text).not.toMatch(/undefined|NaN|null/)
 
-  both.forEach(({ messages, bytes, total, falsePositives }, side) => {
-    expect(rows['Messages a second'][side]).toBe(describeCount(Math.round(messages), en))
-    expect(rows['Bytes a second'][side]).toBe(describeCount(Math.round(bytes), en))
-    if (rows['Messages so far']) expect(numberIn(rows['Messages so far'][side])).toBe(total)
-    if (falsePositives !== null) expect(numberIn(rows['False positives'][side])).toBe(falsePositives)
+  const titles = Object.keys(bars)
+  const priceTitle = titles.at(-1).replace(` in ${round} rounds`, '')
+  expect(rows[priceTitle], 'the price is given once').toBeUndefined()
+  const figures = { ...rows, [priceTitle]: bars[titles.at(-1)] }
+  for (const [title, key] of Object.entries(PRICES)) {
+    const isKnown =
+      both.some((own) => own[key] !== null) && (key !== 'rumours' || run.protocol.name === 'rumour')
+    expect(figures[title], title).toEqual(isKnown ? both.map((own) => describeCost(own[key], en)) : undefined)
+  }
+  if (titles.length === 1) return null
+  expect(titles).toHaveLength(2)
+  both.forEach(({ time }, side) => {
+    expect(time === null ? ['not yet', 'never'] : [time]).toContain(bars[titles[0]][side])
   })
-  const [[label, cells]] = Object.entries(rows)
-  if (!/^(Detected n|Views without n|Have the update)/.test(label)) return null
-  expect(cells).toEqual(both.map(({ cell }) => cell))
+  if (followedIn(run)) expect(answer + titles).not.toMatch(/false positive|presumed/i)
 
-  const won = { D: 'detected the crash', V: 'forgot the crashed node', H: 'reached all nodes' }[label[0]]
-  const [first, second] = both[0].took <= both[1].took ? [0, 1] : [1, 0]
+  const first = both[0].took <= both[1].took ? 0 : 1
   if (both[first].time === null) expect(answer).toMatch(/Neither run has|^No winner/)
-  else if (both[0].time === both[1].time) expect(answer).toContain(`A tie: both runs took ${both[0].time}.`)
-  else if (both[second].time === null)
-    expect(answer).toContain(`${names[first]} ${won} first, after ${both[first].time}.`)
-  else
-    expect(answer).toContain(
-      `${names[first]} ${won} first: ${both[first].time} against ${both[second].time}.`,
-    )
+  else if (both[0].time === both[1].time) expect(answer).toMatch(/^It is a tie\./)
+  else expect(answer).toMatch(new RegExp(`^With ${names[first]}, [^.]* sooner\\.`))
   if (both[first].time === null) return both
 
-  const [fewer, more] = both.map(({ falsePositives }) => falsePositives).sort((a, b) => a - b)
-  if (more > fewer)
-    expect(answer).toMatch(
-      new RegExp(`had ${more.toLocaleString('en')} false positives?.*?, against ${fewer}`),
-    )
-  else expect(answer).not.toMatch(/had [\d,]+ false/)
-  const measures = rows['Messages so far'] ? ['total'] : ['messages', 'bytes']
-  const differs = measures.some(
-    (key) => Math.max(both[0][key], both[1][key]) > 1.3 * Math.min(both[0][key], both[1][key]),
-  )
-  if (differs) expect(answer).toContain(' sent ')
-  for (const [, most, unit, less] of answer.matchAll(
-    /sent (\S+) (messages a second|bytes a second|messages), against ([\d,.K]*[\dK])/g,
-  )) {
-    const row = Object.keys(rows).find(
-      (label) => label.toLowerCase() === (unit === 'messages' ? 'messages so far' : unit),
-    )
-    expect(rows[row].toSorted()).toEqual([most, less].toSorted())
-    expect(numberIn(most)).toBeGreaterThan(1.25 * numberIn(less))
-  }
+  const price = PRICES[priceTitle]
+  const dearer = both[0][price] > both[1][price] ? 0 : 1
+  const differs = both[dearer][price] > (price === 'falsePositives' ? 1 : 1.25) * both[1 - dearer][price]
+  const payer = dearer === first && both[0].time !== both[1].time ? 'But' : `With ${names[dearer]},`
+  if (differs) expect(answer).toMatch(new RegExp(`\\. ${payer} (running nodes|a node sends|the rumour)`))
+  else expect(answer).toMatch(/\. (Neither has|The risk is|Their traffic is similar)/)
   return both
 }
 
@@ -205,31 +208,56 @@ describe('the answer', () => {
     const { run, playOut } = await ask(OPENING, { name: 'tFailMs', value: 1000 })
     const otherRun = await playOut()
     const [, { falsePositives }] = expectAgreement(run, otherRun)
-    const { question, answer, names, text } = panelOf(run)
+    const { question, answer, names, bars, text } = panelOf(run)
     expect([question, names]).toEqual(['What does a shorter timeout change?', ['Timeout 2 s', 'Timeout 1 s']])
     expect(answer).toBe(
-      `Timeout 1 s detected the crash first, after 0.8 s. But that run had ${falsePositives} false positives (a live node presumed dead), against 0.`,
+      'With Timeout 1 s, a crash is detected sooner. But running nodes are presumed dead more often.',
     )
-    expect(text).toContain('A timeout counts from n3’s last timestamp')
-    expect(text, 'the chart has the same total').toMatch(
-      new RegExp(`Timeout 1 sall 11[a-z‹ ]*${falsePositives} false positives`),
-    )
+    expect(bars).toEqual({
+      'Time until all detect the crash': ['not yet', '0.8 s'],
+      'False positives in 10 rounds': ['0', String(falsePositives)],
+    })
+    expect(text).toContain('A timeout counts from the last timestamp')
+    expect(text, 'nobody suspects first').not.toContain('What the others believe')
+  })
+
+  test('says in one sentence that more bytes come in fewer messages', async () => {
+    const push = scenarioOf({ ...OPENING, params: { ...OPENING.params, exchange: 'push', tFailMs: 4000 } })
+    const { run, playOut } = await ask(push, { name: 'protocol', value: 'swim' })
+    expectAgreement(run, await playOut())
+    const { answer, text } = panelOf(run)
+    expect(answer).toMatch(/a node sends 3\.2 times as many bytes, although in fewer messages\.$/)
+    expect(text).toContain('SWIM starts with all members known')
+    expect(text).toContain('What the others believe')
+  })
+
+  test('admits joins in the traffic before a crash that came too early', async () => {
+    const early = scenarioOf({ ...OPENING, actions: [{ ...KILL, at: 50 }] })
+    const { run, playOut } = await ask(early, { name: 'protocol', value: 'heartbeats' }, 60)
+    expectAgreement(run, await playOut())
+    expect(panelOf(run).text).toContain('may include the joins')
+  })
+
+  test('says so when the slider has made the two runs equal', async () => {
+    const { run, playOut } = await ask(OPENING, { name: 'tFailMs', value: 1000 })
+    await playOut()
+    await run.rerun((base) => withSetting(base, 'tFailMs', 1000, registry))
+    await playOut()
+    expect(panelOf(run).answer).toBe('The two runs now have the same settings.')
   })
 
   test('does not let a small cluster’s short run make a shorter timeout look free', async () => {
     const { run, playOut } = await ask(defaultScenario(registry, 5), { name: 'tFailMs', value: 1000 })
     await playOut()
     expect(panelOf(run).answer).toMatch(
-      /neither has presumed a live node dead.* too rare for one run to show\.$/,
+      /sooner\. The risk is false positives, which can be too rare for one run to show\.$/,
     )
   })
 
   test('names a tie', async () => {
     const { run, playOut } = await ask(OPENING, { name: 'tCleanupMs', value: 9000 })
     expectAgreement(run, await playOut())
-    expect(panelOf(run).answer).toMatch(
-      /^A tie: both runs took 1\.8 s\. So far neither has presumed a live node dead/,
-    )
+    expect(panelOf(run).answer).toMatch(/^It is a tie\. Neither has presumed a running node dead\.$/)
     expect(panelOf(run).buttons[0]).toBe('Watch it again')
   })
 
@@ -247,7 +275,7 @@ describe('the answer', () => {
     await playOut(38)
     expect(run.frame.tick).toBe(380)
     expectAgreement(run, otherRun)
-    expect(panelOf(run).rows['Have the update'][1]).toBe('3 of 6')
+    expect(panelOf(run).bars['Time until all have the update'][1]).toBe('not yet')
     expect(panelOf(run).buttons).toEqual(['Run until both finish', 'Another question'])
   })
 
@@ -276,8 +304,8 @@ describe('the answer', () => {
     ]
     const { run, playOut } = await ask(scenarioOf({ ...OPENING, actions }), { name: 'tFailMs', value: 1000 })
     await playOut()
-    expect(panelOf(run).answer).toBe(
-      'No winner. With Timeout 1 s, all had presumed n5 dead before it crashed.',
+    expect(panelOf(run).answer).toMatch(
+      /^No winner: with Timeout 1 s, all had presumed n5 dead before it crashed\./,
     )
   })
 })
@@ -341,7 +369,7 @@ test('as many messages, but far more bytes, are a price', async () => {
   const pull = scenarioOf({ ...OPENING, params: { ...OPENING.params, exchange: 'pull' } })
   const { run, playOut } = await ask(pull, { name: 'exchange', value: 'push-pull' })
   expectAgreement(run, await playOut())
-  expect(panelOf(run).answer).toMatch(/But that run recently sent 9,216 bytes a second, against 4,\d{3}\./)
+  expect(panelOf(run).answer).toMatch(/But a node sends 1\.9 times as many bytes\.$/)
 })
 
 test('runs are not named after a loss that the slider has added to', async () => {
@@ -355,8 +383,8 @@ test('runs are not named after a loss that the slider has added to', async () =>
 test('a race that waits for a paused node says so', async () => {
   const scenario = scenarioOf({ ...OPENING, actions: [{ at: 50, kind: 'freeze', node: 5 }] })
   const { run, playOut } = await ask(scenario, { name: 'fanout', value: 2 }, 60)
-  await playOut(20)
-  expect(panelOf(run).rows['Have the update']).toEqual(['11 of 12', '11 of 12'])
+  await playOut(32)
+  expect(panelOf(run).bars['Time until all have the update']).toEqual(['not yet', 'not yet'])
   expect(panelOf(run).text).toContain('A paused node cannot get the update')
 })
 
@@ -368,7 +396,9 @@ test('a later restart changes an update’s time neither in the race nor in a si
   await playOut()
   const [counts] = textsIn(markupOf(<TopicSection run={run} />, en), /<p class="counts">(.*?)<\/p>/g)
   expect(counts).toMatch(/→ 11$/)
-  expect(panelOf(run).rows['Have the update'][0]).toBe(`all, in ${counts.split('→').length - 1} rounds`)
+  expect(panelOf(run).bars['Time until all have the update'][0]).toBe(
+    `${counts.split('→').length - 1} rounds`,
+  )
 })
 
 test('after a rewind, playback pauses for each crash again, even at the top speed', async () => {

@@ -1,14 +1,14 @@
 /** Decides what a screen reader is told about a comparison, given what it has been told already. */
 import type { Messages } from '../../../locales/index.ts'
-import { standingsOf } from '../../../model/race/answer.ts'
+import { type BarChart, standingsOf } from '../../../model/race/answer.ts'
 import { type Both, type Race, readRace } from '../../../model/race/race.ts'
 import { readCluster } from '../../../model/read.ts'
 import { describeFailedSearch } from '../../../model/simulated/current-step.ts'
 import type { Run } from '../../../session/session.ts'
 import { describeQuestion } from '../../../views/compare/question.ts'
+import { readAnswer } from '../../../views/compare/race-answer.tsx'
 import type { Pairing } from '../../../views/compare/use-comparison.ts'
 import { describePosition, motionOf } from '../../notices/narrator.ts'
-import { readAnswer } from './answer.ts'
 
 interface Shown {
   /** It must have caught up with the first run. */
@@ -25,12 +25,15 @@ interface Shown {
  */
 export function createComparisonNarrator(run: Run): (shown: Shown) => string {
   const { store } = run.player
-  let last = { player: store.get(), question: '', lead: '' }
+  let last = { player: store.get(), question: '', result: '' }
   return ({ otherRun, pairing, hasPanel, t }) => {
     const player = store.get()
     const motion = motionOf(player)
     const race = readRace(run, otherRun)
-    const { lead, details } = readAnswer(race, pairing, t)
+    const { gain, price, charts } = readAnswer(race, pairing, t)
+    const details = price === null ? [] : [price, ...charts.map((chart) => describeChart(chart, pairing, t))]
+    const times = charts.find(({ figure }) => figure === 'time')?.bars.map(({ text }) => text)
+    const result = gain === null ? '' : `${gain} ${times}`
     const versus = t.happened.joined([t.race.versus(...pairing.names)])
     const question = `${versus} ${describeQuestion(pairing, race.subject?.goal ?? null, t)}`
     const isAtRest = typeof motion === 'number'
@@ -39,12 +42,20 @@ export function createComparisonNarrator(run: Run): (shown: Shown) => string {
     if (hasMoved) sentences.push(isAtRest ? describePosition(run, t) : t.transport.playing[motion])
     if (question !== last.question) sentences.push(question, hasPanel ? t.guide.keyToButtons : null)
     // The details change with every round, so they are said only with a new result.
-    if (question !== last.question || (lead !== null && lead !== last.lead)) sentences.push(lead, ...details)
+    if (question !== last.question || (result !== '' && result !== last.result))
+      sentences.push(gain, ...details)
     else if (hasMoved && isAtRest) sentences.push(...describeRuns([run, otherRun], race, pairing, t))
     else if (player.report !== last.player.report) sentences.push(describeFailedSearch(run, t))
-    last = { player, question, lead: lead ?? '' }
+    last = { player, question, result }
     return sentences.filter(Boolean).join(' ')
   }
+}
+
+function describeChart({ title, bars }: BarChart, { names }: Pairing, t: Messages): string {
+  return t.race.bars.spoken(
+    title,
+    bars.map(({ text }, side) => t.race.chart.point(names[side] as string, text)),
+  )
 }
 
 /** Gives each run's standing in the race. Without a race, or for a single message, it gives the captions. */

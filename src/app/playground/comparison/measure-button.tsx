@@ -2,7 +2,9 @@ import { useMemo } from 'react'
 import { planText } from '../../../experiments/sweep/plan.ts'
 import type { Subject } from '../../../model/race/progress.ts'
 import { useLiveValue } from '../../../model/use-run.ts'
+import { ownClusterOf } from '../../../session/comparison/own-cluster.ts'
 import type { RunProps } from '../../../session/session.ts'
+import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import type { Pairing } from '../../../views/compare/use-comparison.ts'
 import { comparisonPlan } from '../../experiments/comparison-plan.ts'
@@ -19,7 +21,7 @@ interface Props extends RunProps {
 
 /** Repeats a comparison with many seeds. It is absent if no plan can express the comparison. */
 export function MeasureButton({ run, pairing, goal, hasDiedOut }: Props) {
-  const { route } = usePage()
+  const { route, forms } = usePage()
   const { compare } = useMessages()
   const loss = useLiveValue(run, lossAtCursor)
   const experiment = useMemo(
@@ -28,7 +30,14 @@ export function MeasureButton({ run, pairing, goal, hasDiedOut }: Props) {
   )
   if (experiment === null) return null
   const outcome = hasDiedOut ? 'residue' : experiment.outcome
-  const open = (): void => route.navigate(planRoute(planText(experiment.plan), outcome))
+  const open = (): void => {
+    const text = planText(experiment.plan)
+    const own = ownClusterOf(run.store.get(), run.registry)
+    // The plan keeps the loss.
+    const actions = own.actions.filter(({ kind }) => kind !== LOSS.name)
+    forms.set({ leftOut: actions.length > 0 ? { text, scenario: { ...own, actions } } : null })
+    route.navigate(planRoute(text, outcome))
+  }
   return (
     <p className="measure-offer">
       <span>{compare.oneSeed}</span>

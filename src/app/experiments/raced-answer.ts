@@ -1,0 +1,189 @@
+/** Answers a race's question from many runs, in the race's own sentences and bars. */
+import { mean } from 'd3'
+import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
+import { HEALTHY_ROUNDS } from '../../experiments/sweep/measure.ts'
+import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import { tableUnitOf } from '../../experiments/sweep/table.ts'
+import {
+  isClear,
+  judgeCells,
+  judgePairs,
+  MIN_PAIRS,
+  type Runs,
+  type Verdict,
+} from '../../experiments/sweep/verdict.ts'
+import { findingsIn } from '../../locales/findings.ts'
+import type { Messages } from '../../locales/index.ts'
+import { compact } from '../../model/figures/figure.ts'
+import { type Answer, type Bar, type BarChart, priceChart } from '../../model/race/answer.ts'
+import type { Costs, Price } from '../../model/race/costs.ts'
+import { describePrice, weighPrice } from '../../model/race/price.ts'
+import { type Both, mapBoth, type Side } from '../../model/race/race.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+import { priceOf } from '../../views/compare/question.ts'
+import { noteOnStart, reasonForDetection } from '../../views/compare/race-notes.ts'
+import type { RacedPlan } from './raced-plan.ts'
+import { rowsOf, runsWithEvents } from './result-summary.ts'
+
+interface Results {
+  readonly plan: SweepPlan
+  readonly found: readonly BlockResult[]
+}
+
+export interface RacedAnswer extends Answer {
+  readonly notes: readonly string[]
+  /** The outcomes that it speaks of. */
+  readonly outcomes: readonly string[]
+}
+
+/** By measure, the outcomes that hold the time and each price. */
+const OUTCOMES: Readonly<Record<string, { readonly time: string } & Partial<Record<Price, string>>>> = {
+  weighing: {
+    time: 'allDetected',
+    falsePositives: 'falsePositives',
+    messages: 'messageRate',
+    bytes: 'bytes',
+  },
+  spreading: { time: 'allKnow', messages: 'messageRate', bytes: 'byteRate' },
+  telling: { time: 'lastHeard', rumours: 'traffic' },
+}
+
+const SIDES: Both<Side> = [0, 1]
+
+/** Returns null for results of an earlier version that lack the time. */
+export function racedAnswerOf(
+  results: Results,
+  raced: RacedPlan,
+  registry: Registry,
+  t: Messages,
+): RacedAnswer | null {
+  const { plan, found } = results
+  const { question, goal, names } = raced
+  const outcomes = OUTCOMES[plan.measure.name]
+  const measured = measuredOutcomes(plan, found)
+  if (!outcomes || !measured.includes(outcomes.time)) return null
+  const outcomeOf = (price: Price): string | undefined => measured.find((name) => name === outcomes[price])
+  const verdictOn = (price: Price): Verdict => judgeCells(results, outcomeOf(price) ?? '', 0, 1)
+
+  const gain = gainOf(results, outcomes.time, raced, t)
+  const costs = mapBoth(SIDES, (side): Costs => {
+    const meanOf = (price: Price): number | null => {
+      const outcome = outcomeOf(price)
+      return (outcome === undefined ? null : rowsOf(results, outcome)[side]?.mean) ?? null
+    }
+    return {
+      falsePositives: meanOf('falsePositives'),
+      messages: meanOf('messages'),
+      bytes: meanOf('bytes'),
+      rumours: meanOf('rumours'),
+    }
+  })
+  const weighed = weighPrice(
+    priceOf(question, goal),
+    costs,
+    (price, side) => higherSideOf(verdictOn(price)) === side,
+  )
+  const { price, dearer } = weighed
+  const text = findingsIn(t)
+  const paid = outcomeOf(price)
+  const tally = dearer === null ? [] : [text.raced.more(names[dearer], tallyOf(verdictOn(price), t))]
+  const charts = paid
+    ? [
+        gain.chart,
+        {
+          ...priceChart(weighed, HEALTHY_ROUNDS, t),
+          tally: [...tally, ...describeEvents(results, paid, names, t)].join(t.steps.space),
+        },
+      ]
+    : [gain.chart]
+
+  const isChance = question.change?.name === 'seed'
+  const hasVerdict = !isChance && gain.verdict.kind !== 'too-few-runs'
+  return {
+    gain: isChance ? text.raced.onlyChance : gain.sentence,
+    price: hasVerdict ? describePrice(weighed, names, gain.faster, t) : null,
+    charts,
+    notes: compact([
+      goal === 'detect' && reasonForDetection(raced, gain.meansMs, registry, t),
+      (price === 'messages' || price === 'bytes') && noteOnStart(raced, t),
+    ]),
+    outcomes: compact([outcomes.time, paid]),
+  }
+}
+
+function higherSideOf(verdict: Verdict): Side | null {
+  if (!isClear(verdict)) return null
+  return verdict.kind === 'higher' ? 1 : 0
+}
+
+function tallyOf({ lower, higher, pairs }: Verdict, t: Messages): string {
+  return findingsIn(t).tally({ agree: Math.max(lower, higher), disagree: Math.min(lower, higher), pairs })
+}
+
+/** Each run's time in ms. As in a race, a rumour that dies out before all have it does not finish. */
+function timesOf({ plan, found }: Results, outcome: string, cell: Side): Runs {
+  const { scenario } = plan.cells[cell] as SweepPlan['cells'][number]
+  const { unit, factor } = tableUnitOf(plan.measure.outcomes[outcome], scenario)
+  const missed = valuesByTrial(found, cell, 'residue')
+  const unitMs = unit === 'rounds' ? scenario.params.roundMs : factor
+  return valuesByTrial(found, cell, outcome).map((value, trial) =>
+    missed[trial] ? null : value && value * unitMs,
+  )
+}
+
+function gainOf(results: Results, outcome: string, { goal, names, scenarios }: RacedPlan, t: Messages) {
+  const { answer, bars, rounds } = t.race
+  const text = findingsIn(t)
+  const times = mapBoth(SIDES, (side) => timesOf(results, outcome, side))
+  const verdict = judgePairs(...times)
+  const finished = mapBoth(times, (runs) => runs.filter((ms) => typeof ms === 'number'))
+  const [{ roundMs }, other] = mapBoth(scenarios, ({ params }) => params)
+  const isInRounds = goal === 'spread' && roundMs === other.roundMs
+  // The gap is that of the figures as they are shown.
+  const stepMs = isInRounds ? roundMs / 10 : 10
+  const meansMs = mapBoth(finished, (runs) =>
+    runs.length > 0 ? stepMs * Math.round(Number(mean(runs)) / stepMs) : null,
+  )
+  const describe = (ms: number): string =>
+    isInRounds ? rounds(Number((ms / roundMs).toFixed(1))) : t.format.exactSeconds(ms)
+
+  const slower = higherSideOf(verdict)
+  const faster = slower === null ? null : ((1 - slower) as Side)
+  const areAllFinished = finished.every(({ length }) => length === verdict.pairs)
+  const gapMs = faster !== null && areAllFinished ? Number(meansMs[1 - faster]) - Number(meansMs[faster]) : 0
+  const sentenceOf = (): string => {
+    if (verdict.kind === 'too-few-runs') return text.tooFew(MIN_PAIRS)
+    if (faster !== null)
+      return answer.with(names[faster], answer.sooner[goal](gapMs > 0 ? describe(gapMs) : ''))
+    if (meansMs.every((ms) => ms === null)) return text.raced.noneFinished
+    return verdict.lower + verdict.higher === 0 ? answer.tie : text.raced.notClearlyFaster
+  }
+  const finishedIn = (side: Side) => ({ count: finished[side].length, side: names[side] })
+  const ahead = names[verdict.lower > verdict.higher ? 1 : 0]
+  const chart: BarChart = {
+    figure: 'time',
+    title: bars.titles[goal],
+    bars: mapBoth(
+      meansMs,
+      (ms): Bar =>
+        ms === null ? { value: 0, text: bars.never, isOpen: true } : { value: ms, text: describe(ms) },
+    ),
+    tally: compact([
+      verdict.lower + verdict.higher > 0 && text.raced.sooner(ahead, tallyOf(verdict, t)),
+      !areAllFinished && text.finish(finishedIn(0), finishedIn(1), verdict.pairs),
+    ]).join(t.steps.space),
+  }
+  return { verdict, faster, meansMs, sentence: sentenceOf(), chart }
+}
+
+/** One burst can make a whole mean, so this says in how many runs there was an event, unless most of one side had one. */
+function describeEvents(results: Results, outcome: string, names: Both<string>, t: Messages): string[] {
+  const { happenedIn, runs } = findingsIn(t)
+  const { trials } = results.plan
+  const counts = SIDES.map((side) => runsWithEvents(results, outcome, side) ?? trials)
+  if (counts.some((count) => count > trials / 2)) return []
+  if (counts.every((count) => count === 0)) return [happenedIn([runs(0, 2 * trials)])]
+  return [
+    happenedIn(counts.map((count, side) => t.measure.valueAt(runs(count, trials), names[side] as string))),
+  ]
+}

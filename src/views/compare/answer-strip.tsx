@@ -1,0 +1,50 @@
+/** A comparison's question, answer and button, above its pictures. It stands in for the side panel, as in a presentation. */
+import { readRace } from '../../model/race/race.ts'
+import { tableOf } from '../../model/race/table.ts'
+import type { Comparison } from '../../session/comparison/comparison.ts'
+import type { RunHandle, RunProps } from '../../session/session.ts'
+import { peek } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { AnswerBars } from './answer-bars.tsx'
+import { stopComparing } from './compare-button.tsx'
+import { comparisonManagerOf } from './comparison-manager.ts'
+import { describeQuestion } from './question.ts'
+import { AnswerSentences, FigureTable, RaceButton, readAnswer } from './race-answer.tsx'
+import { type Pairing, useBothRuns } from './use-comparison.ts'
+
+interface Props extends RunProps {
+  readonly otherRun: RunHandle
+  readonly comparison: Comparison
+  readonly pairing: Pairing
+}
+
+export function AnswerStrip({ run, otherRun, comparison, pairing }: Props) {
+  const t = useMessages()
+  const shown = useBothRuns(run, otherRun, (...runs) => {
+    const race = readRace(...runs)
+    const answer = readAnswer(race, pairing, t)
+    return { race, answer, rows: tableOf(race, answer, runs, t).main }
+  })
+  const { race = null, answer, rows = [] } = shown ?? {}
+  return (
+    <>
+      <div className="compare-controls">
+        <RaceButton run={run} comparison={comparison} pairing={pairing} race={race} />
+        <button type="button" onClick={() => comparisonManagerOf(peek(run)).showChooser()}>
+          {t.race.another}
+        </button>
+        <button type="button" onClick={() => void stopComparing(run)}>
+          {t.compare.end}
+        </button>
+      </div>
+      <section className="answer-strip">
+        <div>
+          <h2>{describeQuestion(pairing, race?.subject?.goal ?? null, t)}</h2>
+          <AnswerSentences answer={answer} />
+        </div>
+        <FigureTable names={pairing.names} rows={rows} />
+        <AnswerBars names={pairing.names} charts={answer?.charts ?? []} />
+      </section>
+    </>
+  )
+}

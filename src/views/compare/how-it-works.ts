@@ -1,0 +1,33 @@
+/** The line under a run's name, which says how the run works in what the question is about. */
+import { describeTimeout } from '../../locales/describe-timeout.ts'
+import type { Messages } from '../../locales/index.ts'
+import type { Subject } from '../../model/race/progress.ts'
+import { type Both, mapBoth } from '../../model/race/race.ts'
+import { isOriginalSystem } from '../../session/original-system.ts'
+import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
+import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+import type { Pairing } from './use-comparison.ts'
+
+export function describeWorkings(
+  { question, scenarios }: Pairing,
+  goal: Subject['goal'] | null,
+  registry: Registry,
+  t: Messages,
+): Both<string> {
+  const { how } = t.race
+  const setting = question.change?.name ?? ''
+  return mapBoth(scenarios, (scenario) => {
+    const { protocol, params, code } = scenario
+    if (setting === LOSS.name) return how.loss(steadyLoss(scenario))
+    if (setting === 'seed') return how.seed
+    // A script may do anything with its settings.
+    if (code) return how.script
+    const timeout = goal === 'spread' ? null : describeTimeout(scenario, registry, t)
+    const sends = how.sends[protocol]?.(params) ?? ''
+    if (timeout === null) return isOriginalSystem(scenario) ? how.original : sends
+    const waits = (how.waits[protocol] ?? how.silence)(timeout.value, params)
+    if (TIMEOUTS.includes(setting)) return waits
+    return how.joined(params.spread === 'relay' ? how.relays : sends, waits)
+  })
+}

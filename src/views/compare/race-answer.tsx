@@ -1,0 +1,105 @@
+/** A race's question, answer and button. The side panel shows them or, where there is none, a strip above the pictures. */
+import './race-answer.css'
+import type { Messages } from '../../locales/index.ts'
+import { type Answer, answerOf } from '../../model/race/answer.ts'
+import { isOver } from '../../model/race/progress.ts'
+import type { Both, Race } from '../../model/race/race.ts'
+import type { Row } from '../../model/race/table.ts'
+import { useViewState } from '../../model/use-run.ts'
+import type { Comparison } from '../../session/comparison/comparison.ts'
+import { peek, type RunProps } from '../../session/session.ts'
+import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
+import { comparisonManagerOf } from './comparison-manager.ts'
+import { priceOf } from './question.ts'
+import { mayStart, startRace } from './start-race.ts'
+import type { Pairing } from './use-comparison.ts'
+
+/** The answer to a comparison's question, as it is shown and spoken. */
+export function readAnswer(race: Race, { question, scenarios, names }: Pairing, t: Messages): Answer {
+  const answer = answerOf(race, names, priceOf(question, race.subject?.goal ?? question.goal), t)
+  const { same, level, tooRare } = t.race.answer
+  if (sameScenario(...scenarios)) return { ...answer, gain: same, price: null }
+  // A small cluster's short run would otherwise teach that a shorter timeout is free.
+  const seemsFree = TIMEOUTS.includes(question.change?.name ?? '') && answer.price === level.noMistakes
+  return seemsFree ? { ...answer, price: tooRare } : answer
+}
+
+/** `answer` is undefined while the comparison run is starting. */
+export function AnswerSentences({ answer }: { readonly answer: Answer | undefined }) {
+  const t = useMessages()
+  const sentences = answer ? [answer.gain, answer.price] : [t.transport.computing]
+  return (
+    <p className="comparison-answer" data-hold>
+      <Names>{sentences.filter(Boolean).join(t.steps.space)}</Names>
+    </p>
+  )
+}
+
+export function FigureTable({
+  names,
+  rows,
+}: {
+  readonly names: Both<string>
+  readonly rows: readonly Row[]
+}) {
+  if (rows.length === 0) return null
+  return (
+    <div data-hold>
+      <table className="comparison-table">
+        <thead>
+          <tr>
+            <td />
+            {names.map((name) => (
+              <th key={name} scope="col">
+                <Names>{name}</Names>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ label, values }) => (
+            <tr key={label}>
+              <th scope="row">
+                <Names>{label}</Names>
+              </th>
+              {values.map((value, side) => (
+                <td key={names[side]}>{value}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+interface RaceButtonProps extends RunProps {
+  readonly comparison: Comparison
+  readonly pairing: Pairing
+  readonly race: Race | null
+}
+
+/** One button for whatever the race needs next, so that the keyboard's focus stays on it. */
+export function RaceButton({ run, comparison, pairing: { question }, race }: RaceButtonProps) {
+  const { buttons } = useMessages().race
+  const isUnderWay =
+    race === null || (race.subject && !race.results.every(({ progress }) => isOver(progress)))
+  const addsFault = race !== null && !race.subject && question.goal !== 'spread'
+  const isAllowed = useViewState(run, (viewState) => mayStart(viewState, addsFault))
+  if (!isAllowed || (question.goal === null && !race?.subject)) return null
+  const start = question.goal === 'spread' ? buttons.follow : buttons.kill
+  const next = race?.subject ? buttons.again : start
+  const play = (): void => {
+    if (isUnderWay) comparisonManagerOf(peek(run)).playUntilBothFinish()
+    else void startRace(peek(run), { difference: comparison, rerun: null }, race?.subject?.goal)
+  }
+  return (
+    <button type="button" onClick={play}>
+      <Icon name="play" /> {isUnderWay ? buttons.finish : next}
+    </button>
+  )
+}

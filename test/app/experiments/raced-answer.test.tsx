@@ -1,0 +1,195 @@
+/** A race's experiment keeps its question, and answers as the race did. */
+import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { racedAnswerOf } from '../../../src/app/experiments/raced-answer.ts'
+import { racedPlanOf } from '../../../src/app/experiments/raced-plan.ts'
+import { rowsOf } from '../../../src/app/experiments/result-summary.ts'
+import { SweepResults } from '../../../src/app/experiments/sweep-results.tsx'
+import { initialScenarioOf } from '../../../src/app/playground/controls/changes.ts'
+import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
+import { readRace } from '../../../src/model/race/race.ts'
+import { withSettings } from '../../../src/session/commands/new-cluster.ts'
+import { defaultScenario } from '../../../src/session/session.ts'
+import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { describeQuestion } from '../../../src/views/compare/question.ts'
+import { readAnswer } from '../../../src/views/compare/race-answer.tsx'
+import { askQuestion } from '../../../src/views/compare/start-race.ts'
+import { suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import { describePairing } from '../../../src/views/compare/use-comparison.ts'
+import { openLocalRun } from '../../support/open-run.ts'
+import { markupOf, plain } from '../../support/page-text/render.tsx'
+import { scenarioOf } from '../../support/play.ts'
+import { barsIn, experimentOf, showComparison } from '../../support/race.ts'
+import { planOf, sweep } from '../../support/sweep.ts'
+import { stubWidth } from '../../support/width.ts'
+
+stubWidth(800)
+beforeAll(() => {
+  vi.stubGlobal('location', new URL('http://localhost/'))
+  return () => vi.unstubAllGlobals()
+})
+
+/** The cluster that the page opens for a protocol and a size. */
+function clusterOf(protocol, nodes) {
+  const initial = initialScenarioOf(protocol, WORKER_REGISTRY)
+  return withSettings({ ...initial, nodes }, initial, WORKER_REGISTRY)
+}
+
+const suggestionOf = (scenario, kind) =>
+  suggestionsFor(scenario, WORKER_REGISTRY).find((one) => one.kind === kind)
+
+function measure(scenario, kind, trials) {
+  const { difference, rerun } = suggestionOf(scenario, kind)
+  const results = sweep({ ...experimentOf(rerun ?? scenario, difference).plan, trials })
+  const raced = racedPlanOf(results.plan, registry, en)
+  return { results, raced, answer: racedAnswerOf(results, raced, registry, en) }
+}
+
+/** Plays a question's race until its first pause. */
+async function race(scenario, kind, lastRound = 150) {
+  const run = openLocalRun(scenario)
+  const { playOut } = showComparison(run)
+  const suggestion = suggestionOf(scenario, kind)
+  await askQuestion(run, suggestion)
+  const startRound = Math.ceil(run.wantedTick / run.trace.ticksPerRound)
+  const shown = readRace(run, await playOut(startRound + lastRound))
+  const pairing = describePairing(run, suggestion.difference, en)
+  return { shown, pairing, answer: readAnswer(shown, pairing, en) }
+}
+
+const sentencesOf = ({ gain, price }) => plain(`${gain} ${price}`)
+
+test.each([
+  [
+    'timeout',
+    'With Timeout 1 s, a crash is detected sooner. But running nodes are presumed dead more often.',
+  ],
+  ['protocol', 'With Timestamps, a crash is detected sooner. But a node sends 6.4 times as many bytes.'],
+  [
+    'exchange',
+    'With Push-pull, an update reaches all nodes sooner. But a node sends twice as many messages.',
+  ],
+  ['fanout', 'With Fanout 2, an update reaches all nodes sooner. But a node sends twice as many messages.'],
+])('about %s, the race and many runs give one answer', async (kind, sentences) => {
+  const scenario = defaultScenario(WORKER_REGISTRY, 12)
+  const one = await race(scenario, kind)
+  const many = measure(scenario, kind, 10)
+  expect(sentencesOf(one.answer)).toBe(sentences)
+  expect(sentencesOf(many.answer).replace(/[\d.]+ (s|rounds?) sooner/, 'sooner')).toBe(sentences)
+  const titlesOf = ({ charts }) => charts.map(({ title }) => title.replace(/ in \d+ rounds/, ''))
+  expect(titlesOf(many.answer)).toEqual(titlesOf(one.answer))
+  expect(many.raced.names).toEqual(one.pairing.names)
+  expect(describeQuestion(many.raced, many.raced.goal, en)).toBe(describeQuestion(one.pairing, null, en))
+})
+
+const QUESTIONS = ['original', ...DECLARATIONS.map(({ name }) => name)].flatMap((protocol) =>
+  [5, 12, 64].flatMap((nodes) => {
+    // Relay does not run with 64 nodes.
+    if (protocol === 'original' && nodes === 64) return []
+    const scenario = clusterOf(protocol, nodes)
+    return suggestionsFor(scenario, WORKER_REGISTRY)
+      .filter(({ difference, rerun }) => experimentOf(rerun ?? scenario, difference) !== null)
+      .map(({ kind }) => [protocol, nodes, kind, scenario])
+  }),
+)
+
+test.each(QUESTIONS)(
+  '%s, %i nodes, %s: the experiment has the question’s title',
+  (_, _nodes, kind, scenario) => {
+    const { difference, rerun } = suggestionOf(scenario, kind)
+    const plan = planOf(experimentOf(rerun ?? scenario, difference).plan)
+    const pairing = describePairing(openLocalRun(rerun ?? scenario), difference, en)
+    const raced = racedPlanOf(plan, registry, en)
+    expect([describeQuestion(raced, raced.goal, en), raced.names]).toEqual([
+      describeQuestion(pairing, null, en),
+      pairing.names,
+    ])
+  },
+)
+
+const PAID_IN_RATES = QUESTIONS.filter(
+  ([protocol, , kind]) => protocol !== 'rumour' && ['protocol', 'exchange', 'fanout', 'relay'].includes(kind),
+)
+
+test.each(PAID_IN_RATES)(
+  '%s, %i nodes, %s: the race’s traffic is within a fifth of the mean',
+  async (_, _nodes, kind, scenario) => {
+    const { shown } = await race(scenario, kind, 0)
+    const { results } = measure(scenario, kind, 2)
+    const outcomes = {
+      messages: 'messageRate',
+      bytes: results.plan.measure.name === 'weighing' ? 'bytes' : 'byteRate',
+    }
+    for (const [price, outcome] of Object.entries(outcomes))
+      rowsOf(results, outcome).forEach(({ mean }, side) => {
+        expect(Math.abs(shown.results[side].costs[price] / mean - 1), `${price} of run ${side}`).toBeLessThan(
+          0.2,
+        )
+      })
+  },
+)
+
+describe('the experiment', () => {
+  const OPENING = defaultScenario(WORKER_REGISTRY, 12)
+
+  test('gives the cost of telling everyone at once', () => {
+    const { answer } = measure(defaultScenario(WORKER_REGISTRY, 5), 'relay', 20)
+    expect(sentencesOf(answer)).toMatch(
+      /^With Relay, .* sooner\. But a node sends [\d.]+ times as many messages\.$/,
+    )
+  })
+
+  test('says why loss seems to help', () => {
+    const { answer } = measure(OPENING, 'loss', 100)
+    expect(answer.gain).toMatch(/^With Loss 20%, a crash is detected 0\.0\d\ss sooner\.$/)
+    expect(answer.notes).toEqual([en.race.notes.olderNews])
+  })
+
+  test('crowns no seed, and no side after too few runs', () => {
+    expect(measure(OPENING, 'seed', 10).answer).toMatchObject({
+      gain: expect.stringContaining('is chance'),
+      price: null,
+    })
+    expect(measure(OPENING, 'exchange', 5).answer).toMatchObject({
+      gain: expect.stringContaining('at least 6'),
+      price: null,
+    })
+  })
+
+  test('does not call a rumour fast that died out early', () => {
+    const scenario = scenarioOf({ protocol: 'rumour', nodes: 64, params: { k: 1 } })
+    const { answer } = measure(scenario, 'loss', 10)
+    expect(answer.gain).toBe('No run has finished on either side.')
+    expect(answer.charts.map(({ title }) => title)).toEqual([
+      'Time until all have the update',
+      'Rumours sent per node',
+    ])
+  })
+
+  test('opens results that lack the traffic, and names no price', () => {
+    const { results, raced } = measure(OPENING, 'exchange', 10)
+    const found = results.found.map(({ values: { allKnow, halfKnow }, ...block }) => ({
+      ...block,
+      values: { allKnow, halfKnow },
+    }))
+    const progress = { text: '{}', plan: results.plan, found, state: 'done', done: 20, leftMs: null }
+    for (const t of [en, zh]) {
+      const markup = markupOf(<SweepResults progress={progress} registry={registry} raced={raced} />, t)
+      expect(Object.keys(barsIn(markup))).toEqual([t.race.bars.titles.spread])
+      expect(plain(markup)).toContain(t.measure.complete)
+    }
+  })
+
+  test.each([
+    ['three values', { measure: 'spreading', across: { name: 'fanout', values: [1, 2, 3] } }],
+    ['another measure', { measure: 'calm', across: { name: 'fanout', values: [1, 2] } }],
+    [
+      'a measure that does not apply',
+      { measure: 'spreading', across: { name: 'protocol', values: ['timestamps', 'swim'] } },
+    ],
+  ])('of %s is no race', (_, raw) => {
+    expect(racedPlanOf(planOf(raw), registry, en)).toBeNull()
+  })
+})

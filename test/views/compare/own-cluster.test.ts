@@ -1,0 +1,94 @@
+/** Each question starts from the user's own cluster, whatever was asked before. */
+import { expect, test } from 'vitest'
+import { withSetting } from '../../../src/app/playground/controls/changes.ts'
+import { ownClusterOf } from '../../../src/session/comparison/own-cluster.ts'
+import { defaultScenario } from '../../../src/session/session.ts'
+import { WORKER_REGISTRY as registry } from '../../../src/sim/engine/browser-registry.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { askQuestion } from '../../../src/views/compare/start-race.ts'
+import { suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import { someOf } from '../../support/cases.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+import { showComparison } from '../../support/race.ts'
+
+const OPENING = defaultScenario(registry, 5)
+const offeredIn = (run) => suggestionsFor(ownClusterOf(run.store.get(), registry), registry)
+
+async function open(scenario) {
+  const run = openLocalRun(scenario)
+  await drawAt(run, 3 * scenario.params.ticksPerRound)
+  const { playOut } = showComparison(run)
+  /** Chooses a question as the chooser does, watches a little, and returns what it has set up. */
+  async function ask(kind) {
+    await askQuestion(
+      run,
+      offeredIn(run).find((one) => one.kind === kind),
+    )
+    const { cursorTick } = run.player.store.get()
+    const otherRun = await playOut(Math.ceil(cursorTick / run.trace.ticksPerRound) + 3)
+    const scenarios = [run, otherRun].map(({ store }) => store.get().scenario)
+    return { scenarios, cursorTick, followed: run.viewState.get().followed }
+  }
+  return { run, ask, playOut }
+}
+
+const CLUSTERS = [
+  ['the opening run', OPENING],
+  ['a run with its own crash', scenarioOf({ ...OPENING, actions: [{ at: 200, kind: 'kill', node: 4 }] })],
+  ...DECLARATIONS.map(({ name }) => [name, scenarioOf({ protocol: name, nodes: 6 })]),
+]
+
+test.each(CLUSTERS)(
+  'in %s, a question gives the same two runs first or after another',
+  async (_, scenario) => {
+    const kinds = suggestionsFor(scenario, registry).map(({ kind }) => kind)
+    for (const kind of kinds) {
+      const first = await (await open(scenario)).ask(kind)
+      for (const earlier of someOf(kinds, 2)) {
+        const { run, ask } = await open(scenario)
+        await ask(earlier)
+        expect(offeredIn(run).map((one) => one.kind)).toEqual(kinds)
+        expect(await ask(kind), `${kind} after ${earlier}`).toEqual(first)
+      }
+    }
+  },
+)
+
+test('what the user did during a race stays, while the question’s crash and network go', async () => {
+  const { run, ask, playOut } = await open(OPENING)
+  const { scenarios } = await ask('protocol')
+  const [kill] = scenarios[0].actions
+  expect(scenarios[0].params.latencyMaxTicks).toBe(1)
+  await run.inject({ kind: 'restart', node: kill.node })
+  await run.inject({ kind: 'freeze', node: 4 })
+  await run.rerun((base) => withSetting(base, 'tFailMs', 3000, registry))
+  await playOut()
+  const [{ params, actions }] = (await ask('fanout')).scenarios
+  expect(params).toMatchObject({ latencyMaxTicks: 4, tFailMs: 3000 })
+  expect(actions).toMatchObject([{ kind: 'freeze', node: 4 }])
+})
+
+test('after Stop comparing, the next question still takes back the update', async () => {
+  const { run, ask, playOut } = await open(OPENING)
+  expect((await ask('fanout')).followed).not.toBeNull()
+  await run.compare(null)
+  await playOut()
+  expect((await ask('timeout')).followed).toBeNull()
+})
+
+test('a run that was opened since is the user’s own, even if it has the same crash', async () => {
+  const { run, ask } = await open(OPENING)
+  const [raced] = (await ask('timeout')).scenarios
+  await run.load({ ...raced, seed: 9 })
+  expect(ownClusterOf(run.store.get(), registry).actions).toEqual(raced.actions)
+})
+
+test('after two questions, one Undo returns to the user’s run', async () => {
+  const { run, ask, playOut } = await open(OPENING)
+  await ask('protocol')
+  await ask('timeout')
+  await run.undo()
+  await playOut()
+  expect(run.store.get()).toMatchObject({ scenario: OPENING, history: [] })
+})
