@@ -242,7 +242,7 @@ export interface Call {
   readonly isLost: boolean
   /** Whether the caller has given the receiver up, and calls it only because it is a seed. */
   readonly isSeedRetry?: boolean
-  /** Only with relay: the members for which the receiver takes a newer timestamp from it. */
+  /** Only with relay: the members for which the receiver has taken a newer timestamp from it. */
   brings?(): readonly number[]
 }
 
@@ -334,7 +334,7 @@ export interface ShownMessage {
    */
   readonly isNews: boolean
   readonly isStream: boolean
-  /** See `Call`. */
+  /** Only with relay: the members for which it is the first message in flight to bring a newer timestamp. */
   brings?(): readonly number[]
   /** Its name, if that is not the name of its kind. */
   name?(): string | undefined

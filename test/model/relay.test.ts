@@ -95,24 +95,28 @@ test('a message is named by what its sender had just done, and only in the origi
 
 test.each([
   [5, 42],
-  [5, 60],
-  [12, 60],
+  [5, 10],
+  [12, 10],
   [12, 65],
 ])(
   'paused, %i relaying nodes at tick %i show in full just the messages that bring news',
   async (nodes, tick) => {
     const scenario = scenarioOf({ nodes, params: ORIGINAL })
     const { learned } = historyOf(scenario, 9)
+    // No later round has been run, as when a lecturer steps by hand.
     const run = openLocalRun(scenario)
-    await drawAt(run, 90)
     await drawAt(run, tick)
     const { messages, calls, cluster, level } = (await drawGraph(run)).input
-    const bringsNews = ({ from, seq }) =>
-      learned.get(`${from} ${seq}`).some((member) => level === 'table' || member === cluster.focus)
-    const keysOf = (some) => some.map(({ from, seq }) => `${from} ${seq}`).sort()
+    const isShown = (member) => level === 'table' || member === cluster.focus
     const full = messages.filter(({ isSpare }) => !isSpare)
-    expect(keysOf(full)).toEqual(keysOf(cluster.messages().filter(bringsNews)))
-    expect(full.length + calls.length).toBeGreaterThan(0)
+    for (const { rows } of full)
+      expect(rows().some(({ member, isNew }) => isNew && isShown(member))).toBe(true)
+    // A message that is sent later may overtake one of these, but no other message in flight brings anything.
+    const teaching = cluster.messages().filter(({ from, seq }) => learned.get(`${from} ${seq}`).some(isShown))
+    const receiptsOf = (some) => new Set(some.map(({ to }) => to))
+    expect([...receiptsOf(full)]).toEqual(expect.arrayContaining([...receiptsOf(teaching)]))
+    expect(full.length).toBeLessThan(cluster.messages().length / 2)
+    expect(teaching.length).toBeGreaterThan(0)
     expect(calls.length).toBeLessThan(nodes === 5 ? 30 : 2 * nodes)
     const linksOf = (some) => new Set(some.map(({ from, to }) => `${from} ${to}`))
     expect(linksOf(messages)).toEqual(linksOf(cluster.messages()))

@@ -44,8 +44,37 @@ const deliveriesIn = perObject(
     new Map(acts.filter(({ kind }) => kind === 'deliver').map((act) => [`${act.from} ${act.seq}`, act])),
 )
 
-/** Returns the members for which the receiver takes a newer timestamp from a message, when that arrives on time. */
+/** Returns the members for which the receiver has taken a newer timestamp from a message; none until it has arrived. */
 export function learnedFrom(run: Run, flight: InFlightMessage): readonly number[] {
-  const acts = actsAround(run, dueAt(flight, Number.POSITIVE_INFINITY))
-  return deliveriesIn(acts).get(`${flight.from} ${flight.seq}`)?.learned ?? []
+  const delivery = deliveriesIn(actsAround(run, dueAt(flight, run.shownTick))).get(
+    `${flight.from} ${flight.seq}`,
+  )
+  return delivery && delivery.after <= run.shownTick ? delivery.learned : []
+}
+
+/**
+ * Returns, for each message in flight, the members for which it is the first to bring its receiver a newer timestamp.
+ * That follows from their contents, because the round in which they arrive may not have been run yet.
+ */
+export function newsInFlight(
+  { frame: { nodes, stamps }, shownTick }: Run,
+  flights: readonly InFlightMessage[],
+  contentOf: (
+    flight: InFlightMessage,
+  ) => readonly { readonly member: number; readonly stamp: number }[] | null,
+): ReadonlyMap<InFlightMessage, readonly number[]> {
+  const newest = stamps.slice()
+  const news = new Map<InFlightMessage, number[]>()
+  for (const flight of flights.toSorted((one, other) => dueAt(one, shownTick) - dueAt(other, shownTick))) {
+    const row = flight.to * nodes
+    const newer = (contentOf(flight) ?? []).filter(
+      ({ member, stamp }) => member !== flight.to && stamp > (newest[row + member] as number),
+    )
+    for (const { member, stamp } of newer) newest[row + member] = stamp
+    news.set(
+      flight,
+      newer.map(({ member }) => member),
+    )
+  }
+  return news
 }

@@ -25,7 +25,7 @@ import { type Call, LOST_AT, type ShownMessage } from '../cluster.ts'
 import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { infectingMessagesOf } from '../simulated/followed.ts'
-import { learnedFrom, relays, sendingFunctionOf } from '../simulated/relay.ts'
+import { learnedFrom, newsInFlight, relays, sendingFunctionOf } from '../simulated/relay.ts'
 import { isSeedRetry } from './seed-retries.ts'
 
 /** How long the marker of a lost message stays visible, in rounds. */
@@ -77,6 +77,13 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
   }
   const isUnread = unreadAt(run)
   const shown: ShownMessage[] = []
+  // Only a paused picture of relay asks. A message to a node that is down brings it nothing.
+  const arriving: InFlightMessage[] = []
+  let news: ReturnType<typeof newsInFlight> | undefined
+  const newsOf = (flight: InFlightMessage): readonly number[] => {
+    news ??= newsInFlight(run, arriving, contentOf)
+    return news.get(flight) ?? []
+  }
   for (const flight of flightsToDraw(run, firstRound, round)) {
     const { from, to, seq, kind, isStream, loss, bornTick, sentTick } = flight
     const isLost = loss !== null && loss.tick < shownTick && bornTick < shownTick
@@ -85,6 +92,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
     const isVisible =
       mark === null ? isInFlight(flight, frame, shownTick) || isArriving || isUnread(flight) : mark > 0
     if (!isVisible) continue
+    if (!isLost && frame.up[to] === 1) arriving.push(flight)
     shown.push({
       from,
       to,
@@ -95,7 +103,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
       progress: shownProgress(flight, shownTick),
       loss: mark,
       isNews: loss === null && bringsNews(flight),
-      ...relayDetails(run, flight),
+      ...(relays(run, from) && { brings: () => newsOf(flight), name: () => sendingFunctionOf(run, flight) }),
       rows() {
         const entries = contentOf(flight)
         return entries && messageRows(lists, to, entries)
@@ -103,12 +111,6 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
     })
   }
   return shown
-}
-
-/** These read the trace only when they are asked, which playback never does for all of its messages. */
-function relayDetails(run: Run, flight: InFlightMessage): Pick<ShownMessage, 'brings' | 'name'> {
-  if (!relays(run, flight.from)) return {}
-  return { brings: () => learnedFrom(run, flight), name: () => sendingFunctionOf(run, flight) }
 }
 
 /**
@@ -137,7 +139,7 @@ export function tracedCalls(run: Run): Call[] {
         progress: shownProgress(flight, shownTick),
         isLost: loss !== null && loss.tick < shownTick,
         isSeedRetry: isSeedRetry(run, flight),
-        ...relayDetails(run, flight),
+        ...(relays(run, from) && { brings: () => learnedFrom(run, flight) }),
       }
     })
 }

@@ -6,6 +6,7 @@ import type { SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../../experiments/sweep/table.ts'
 import { judgeCells } from '../../../experiments/sweep/verdict.ts'
 import { withoutActions } from '../../../session/commands/edit-actions.ts'
+import { isOriginalSystem } from '../../../session/original-system.ts'
 import { writeFragment } from '../../../session/share/link.ts'
 import { steadyLoss, withLoss } from '../../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../../sim/core/parameters/main-parameter.ts'
@@ -102,7 +103,10 @@ export function tryFragment(plan: SweepPlan, { cell, detection }: TimeoutResult,
   const trial = prepareTrial(plan, cell, 0).scenario
   const { roundMs, ticksPerRound } = trial.params
   const node = trial.nodes - 1
-  const healthy = { ...trial, actions: trial.actions.filter(({ kind }) => kind !== 'kill') }
+  // The plan holds T_cleanup at the longest timeout, where the original system has a single one.
+  const isOriginal = plan.cells.some(({ scenario }) => isOriginalSystem(scenario))
+  const params = isOriginal ? { ...trial.params, tCleanupMs: Number(trial.params.tFailMs) } : trial.params
+  const healthy = { ...trial, params, actions: trial.actions.filter(({ kind }) => kind !== 'kill') }
   const scenario = withAction(healthy, { at: SETTLED_ROUNDS * ticksPerRound, kind: 'kill', node })
   const round = SETTLED_ROUNDS + Math.ceil((1.5 * (detection.p95 ?? 0)) / roundMs)
   return writeFragment(
