@@ -12,6 +12,7 @@ import {
   updateBranch,
 } from '../branches.ts'
 import { NO_DIFFERENCE, readComparison } from '../comparison/comparison.ts'
+import { ownClusterOf } from '../comparison/own-cluster.ts'
 import { isOriginalSystem, menuEntryOf } from '../original-system.ts'
 import { divergence } from '../recording/divergence.ts'
 import { closingIncident } from '../state.ts'
@@ -140,7 +141,13 @@ export function openBranches(
   tick ??= isSwitch ? openingTickOf(scenario, registry) : 0
   const change: Change = { branches, branch: id, scenario, tick, seenTick, transition: 'open' }
   if (isSwitch)
-    store.set({ protocolSettings: rememberSettings(store.get().protocolSettings, wanted.scenario, registry) })
+    store.set({
+      protocolSettings: rememberSettings(
+        store.get().protocolSettings,
+        ownClusterOf(store.get(), registry),
+        registry,
+      ),
+    })
   if (discards) void wanted.set({ ...change, undone: [] })
   else void wanted.push(change, { isSwitch })
   return ok(scenario)
@@ -152,7 +159,8 @@ export function openBranches(
  */
 async function openCluster(parts: CommandContext, cluster: Scenario, initial = cluster): Promise<void> {
   const { registry, loadRegistry, store, viewState, cursor, wanted, reportError } = parts
-  const left = wanted.scenario
+  // A comparison that goes on needs the settings that its question made.
+  const left = viewState.get().twin ? wanted.scenario : ownClusterOf(store.get(), registry)
   const stored = rememberSettings(store.get().protocolSettings, left, registry)[cluster.protocol]
   const settings = settingsFor(cluster, left, stored, registry) ?? initial
   const healthy = withSettings(cluster, settings, registry)

@@ -4,10 +4,15 @@ import type { UndoStep } from '../branches.ts'
 import type { RunState } from '../state.ts'
 import { comparisonScenario, indexOfAction } from './comparison.ts'
 
-/** Returns the step that started the latest race, unless another run has been opened since. */
+/** Returns the step that started the latest race, unless another run has been opened since. Another size is no other run. */
 export function latestRaceStep(history: readonly UndoStep[]): UndoStep | undefined {
-  const step = history.findLast(({ raced, cleared }) => raced || cleared)
+  const step = history.findLast(({ raced, cleared, isSwitch }) => raced || (cleared && !isSwitch))
   return step?.raced && step
+}
+
+/** Whether another size or protocol has been opened since a step. That has dropped the race's crash and update. */
+export function hasSwitchedSince(step: UndoStep, history: readonly UndoStep[]): boolean {
+  return history.slice(history.indexOf(step)).some(({ isSwitch }) => isSwitch)
 }
 
 /** What the user has done since the question stays, except to restart the node that it killed. */
@@ -16,14 +21,14 @@ export function ownClusterOf(
   registry: Registry,
 ): Scenario {
   const step = latestRaceStep(history)
-  if (!step?.raced) return now
+  if (!step?.raced || step.scenario.protocol !== now.protocol) return now
   if (step === history.at(-1)) return step.scenario
   const { scenario: after, fault } = step.raced
-  const before = step.scenario.params
-  const changes = Object.entries(before)
+  const changes = Object.entries(step.scenario.params)
     .filter(([name, value]) => after.params[name] !== value && now.params[name] === after.params[name])
     .map(([name, value]) => ({ name, value }))
-  const without = fault && indexOfAction(now.actions, fault) >= 0 ? [fault, ...restartAfter(fault, now)] : []
+  const hasFault = fault && !hasSwitchedSince(step, history) && indexOfAction(now.actions, fault) >= 0
+  const without = hasFault ? [fault, ...restartAfter(fault, now)] : []
   if (changes.length + without.length === 0) return now
   const own = comparisonScenario(now, { changes, without, also: [] }, registry)
   return own.ok ? own.value : now

@@ -8,7 +8,7 @@ import type { History } from '../commands/history.ts'
 import type { Change, CommandContext } from '../commands/reconciler.ts'
 import { toSchedule } from '../commands/schedule-commands.ts'
 import type { Comparison } from './comparison.ts'
-import { latestRaceStep, ownClusterOf } from './own-cluster.ts'
+import { hasSwitchedSince, latestRaceStep, ownClusterOf } from './own-cluster.ts'
 
 export interface RaceSetup {
   readonly comparison: Comparison
@@ -61,9 +61,15 @@ export function createRaceCommands(parts: CommandContext, { undo }: History): Ra
     if (step === undefined) return
     if (step === history.at(-1)) return undo()
     const scenario = ownClusterOf(store.get(), registry)
+    const isSameRun = !hasSwitchedSince(step, history)
+    // Back where the question was asked, the next one starts the same race. A later fault of the user's must not be missed.
+    const place =
+      isSameRun && scenario.actions.length <= step.scenario.actions.length ? { tick: step.cursorTick } : {}
+    cursor.store.set({ playing: false })
     if (scenario !== wanted.scenario && reportError(checkBranchLimit(wanted.branches)).ok)
-      void wanted.push({ ...toRerun(scenario), twin: null }, { isRerun: true })
-    viewState.dispatch({ type: 'undo', saved: step.topic, by: 'person' })
+      void wanted.push({ ...toRerun(scenario), ...place, twin: null }, { isRerun: true })
+    else void wanted.set(place)
+    if (isSameRun) viewState.dispatch({ type: 'undo', saved: step.topic, by: 'person' })
     await wanted.caughtUp()
   }
 

@@ -9,6 +9,7 @@ import { askQuestion } from '../../../src/views/compare/start-race.ts'
 import { suggestionsFor } from '../../../src/views/compare/suggestions.ts'
 import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { pickProtocol } from '../../support/pick-protocol.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { showComparison } from '../../support/race.ts'
 
@@ -69,12 +70,32 @@ test('what the user did during a race stays, while the question’s crash and ne
   expect(actions).toMatchObject([{ kind: 'freeze', node: 4 }])
 })
 
-test('after Stop comparing, the next question still takes back the update', async () => {
+test.each(['fanout', 'protocol'])(
+  'after %s and Stop comparing, a question gives the same two runs',
+  async (earlier) => {
+    const first = await (await open(OPENING)).ask('timeout')
+    const { run, ask, playOut } = await open(OPENING)
+    await ask(earlier)
+    await run.compare(null)
+    await playOut()
+    expect(await ask('timeout')).toEqual(first)
+  },
+)
+
+test.each([
+  ['another size', (run) => run.resize(8)],
+  ['Stop comparing and another size', (run) => run.compare(null).then(() => run.resize(8))],
+  [
+    'another protocol and back',
+    (run) => pickProtocol(run, 'ring').then(() => pickProtocol(run, 'timestamps')),
+  ],
+])('the question’s network does not outlast %s', async (_, detour) => {
   const { run, ask, playOut } = await open(OPENING)
-  expect((await ask('fanout')).followed).not.toBeNull()
-  await run.compare(null)
+  await ask('protocol')
+  await detour(run)
   await playOut()
-  expect((await ask('timeout')).followed).toBeNull()
+  expect(run.store.get().protocolSettings.timestamps.params).toEqual(OPENING.params)
+  expect((await ask('timeout')).scenarios[0].params).toEqual(OPENING.params)
 })
 
 test('a run that was opened since is the user’s own, even if it has the same crash', async () => {
