@@ -199,7 +199,7 @@ test('a race is spoken', async ({ page }) => {
   await expect(region(page)).toContainText('What does a shorter timeout change?')
   const speed = page.getByRole('combobox', { name: 'Speed' })
   await speed.selectOption({ label: '4 rounds/s' })
-  await expect(region(page)).toContainText('detected the crash first')
+  await expect(region(page)).toContainText('a crash is detected sooner')
 })
 
 test('a select that appears or changes reports no selection until it gets the focus', async ({ page }) => {

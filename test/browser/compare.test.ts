@@ -4,6 +4,9 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const cells = (page: Page, label: string) => page.getByRole('row', { name: label }).getByRole('cell')
+const bars = (page: Page, title: string) =>
+  page.locator('.answer-bars > div', { hasText: title }).locator('dd')
+const names = (page: Page) => page.locator('.answer-bars > div').last().locator('dt')
 const answer = (page: Page) => page.locator('.comparison-answer')
 
 test('a run is shown beside a comparison run that differs in one thing, and both share a cursor', async ({
@@ -29,10 +32,11 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(page.locator('.compare-divergence')).toContainText(
     /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
   )
-  await expect(page.getByRole('columnheader')).toHaveText([/^Timeout 5\ss$/, /^Timeout 1\ss$/])
-  await expect(cells(page, 'Detected n4')).toHaveText(['0 of 11', /^all, in 0\.8\ss$/])
-  await expect(cells(page, 'False positives')).toHaveText(['0', /^[1-9]\d+$/])
-  await expect(cells(page, 'Messages a second')).toHaveText(['44', '44'])
+  await expect(names(page)).toHaveText([/^Timeout 5\ss$/, /^Timeout 1\ss$/])
+  await expect(bars(page, 'Time until')).toHaveText(['not yet', /^0\.8\ss$/])
+  await expect(bars(page, 'False positives')).toHaveText(['0', /^[1-9]\d+$/])
+  await page.getByText('Other figures').click()
+  await expect(cells(page, 'Messages per node')).toHaveText(['4', '4'])
   expect(await violations(page)).toEqual([])
   // Selecting a node in one selects it in both.
   await killed.last().press('Enter')
@@ -69,18 +73,18 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await expect(page.locator('.compare-picture').getByRole('grid')).toHaveCount(2)
 
   // The round keeps its length. Timestamps send one push in it, and SWIM a ping and an ack.
-  await expect(answer(page)).toContainText('detected the crash first')
+  await expect(answer(page)).toContainText('and these timeouts, a crash is detected sooner')
   await expect(button(page, 'Play')).toBeVisible()
   await button(page, 'Restart').click()
   await call(page, 'step', 20)
   await page.getByText('Other figures').click()
-  await expect(cells(page, 'Messages a second')).toHaveText(['48', /^(9[6-9]|10\d)$/])
+  await expect(cells(page, 'Messages per node')).toHaveText(['4', '8'])
 
   // With SWIM's own round of one second, it sends a quarter of that.
   await call(page, 'load', {})
   await call(page, 'step', 40)
   await call(page, 'twin', { protocol: 'swim' })
-  await expect(cells(page, 'Messages a second')).toHaveText(['48', /^2[4-9]$/])
+  await expect(cells(page, 'Messages per node')).toHaveText(['4', /^2(\.\d)?$/])
   await showView(page, 'spread')
   const sides = page.locator('.compare-picture')
   await expect(sides.first()).toContainText('a node sent 4 messages and 384 bytes per second')
@@ -124,54 +128,56 @@ for (const [mode, viewport] of [
     await button(page, /Timestamps vs SWIM/).click()
     await button(page, 'Another question').click()
     await button(page, /shorter timeout/).click()
-    await expect(page.getByRole('columnheader').last()).toHaveText(/^Timeout 1\ss$/)
-    await expect(answer(page)).toHaveText(/^n3 has crashed|detected the crash first/)
-    const isPhone = viewport.width < 500
+    await expect(names(page).last()).toHaveText(/^Timeout 1\ss$/)
+    await expect(answer(page)).toHaveText(/^n3 has crashed|a crash is detected sooner/)
     const parts = [
-      page.locator('.comparison-answer, .comparison-main table'),
+      page.locator('.comparison-answer, .answer-bars'),
       button(page, /^(Run until both finish|Watch it again)$/),
       page.locator('.compare-picture:not([inert])'),
-      ...(isPhone ? [] : [page.locator('.crash-chart'), button(page, 'Measure over many runs')]),
+      button(page, 'Measure over many runs'),
     ].reduce((all, part) => all.or(part))
     const boxes = async () => Promise.all((await parts.all()).map((part) => part.boundingBox()))
     const before = await boxes()
     await setSpeed(page, 8)
 
-    await expect(answer(page)).toHaveText(/^Timeout 1\ss detected the crash first, after 0\.8\ss\./)
+    await expect(answer(page)).toHaveText(
+      /^With Timeout 1\ss, a crash is detected sooner\. But running nodes/,
+    )
     await expect(button(page, 'Play')).toBeVisible()
-    await expect(cells(page, 'Detected n3')).toHaveText(['0 of 11', /^all, in 0\.8\ss$/])
+    await expect(bars(page, 'Time until')).toHaveText(['not yet', /^0\.8\ss$/])
     expect(await boxes()).toEqual(before)
     await button(page, 'Run until both finish').click()
-    await expect(answer(page)).toHaveText(/^Timeout 1\ss detected the crash first: 0\.8\ss against 1\.8\ss\./)
+    await expect(bars(page, 'Time until')).toHaveText([/^1\.8\ss$/, /^0\.8\ss$/])
     await expect(button(page, 'Play')).toBeVisible()
     expect(await boxes()).toEqual(before)
     for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 })
     expect(await page.locator('.panel').evaluate((panel) => panel.scrollWidth - panel.clientWidth)).toBe(0)
     expect(await violations(page)).toEqual([])
 
-    for (let i = 0; i < 2; i++) await page.keyboard.press('Control+z')
+    // The second question has replaced the first.
+    await page.keyboard.press('Control+z')
     await expect(page.locator('.compare')).toHaveCount(0)
     await expect.poll(() => call(page, 'digest')).toBe(digest)
   })
 
-test("a presentation has both runs' figures above the pictures, which stay in place", async ({ page }) => {
+test('a presentation has the question and its answer above the pictures, which stay in place', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openPage(page)
   await page.keyboard.press('p')
   await call(page, 'twin', { params: { tFailMs: 1000 } })
   const picture = page.locator('.compare-picture').last()
   await call(page, 'act', { kind: 'kill', node: 4, at: 80 })
+  await call(page, 'step', 9)
+  await expect(answer(page)).toHaveText(/^n4 has crashed/)
   const before = await picture.boundingBox()
-  await call(page, 'step', 32)
-  const figures = page.locator('.run-figures dd')
-  await expect(figures).toHaveText([
-    /^4\.8\ss$/,
-    '0',
-    /^44 \([\d,]+ B\/s\)$/,
-    /^0\.8\ss$/,
-    /^[1-9]\d+$/,
-    /^44 \([\d,]+ B\/s\)$/,
-  ])
+  await expect(button(page, 'Run until both finish')).toBeInViewport({ ratio: 1 })
+  await call(page, 'step', 23)
+  await expect(page.locator('.answer-strip h2')).toHaveText('What does a shorter timeout change?')
+  await expect(answer(page)).toHaveText(/^With Timeout 1\ss, a crash is detected sooner\. But running nodes/)
+  const figures = page.locator('.answer-bars dd')
+  await expect(figures).toHaveText([/^4\.8\ss$/, /^0\.8\ss$/, '0', /^[1-9][\d,]+$/])
   for (const figure of await figures.all()) await expect(figure).toBeInViewport({ ratio: 1 })
   expect(await picture.boundingBox()).toEqual(before)
 })
@@ -185,8 +191,24 @@ for (const width of [1366, 390])
     await page.getByText('Change something else').scrollIntoViewIfNeeded()
     await button(page, /Gossip vs Relay/).click()
     await expect(answer(page)).toHaveText(
-      /^Relay reached all nodes first.* sent 5,\d{3} messages a second, against 48\./,
+      /^With Relay, an update reaches all nodes sooner\. But a node sends 1\d\d times as many messages\.$/,
     )
-    for (const figure of [answer(page), ...(await cells(page, 'Messages a second').all())])
+    for (const figure of [answer(page), ...(await bars(page, 'Messages per node').all())])
       await expect(figure).toBeInViewport({ ratio: 1 })
   })
+
+test('many runs keep the question and the answer, and say which faults they leave out', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 5 })
+  await call(page, 'act', { kind: 'freeze', node: 4, at: 10, forTicks: 5 })
+  await startComparing(page)
+  await button(page, /^How much faster does a higher fanout/).click()
+  await button(page, 'Measure over many runs').click()
+  await expect(page.getByRole('heading', { name: /^How much faster does a higher fanout/ })).toBeVisible()
+  await expect(page.locator('.measure-answer')).toHaveText(
+    /^With Fanout 2, an update reaches all nodes .* sooner\. But a node sends twice as many messages\./,
+  )
+  await expect(bars(page, 'Messages per node')).toHaveText(['4', '8'])
+  await expect(page.locator('.raced-details')).toContainText(/leave out your own faults: “Pause.*n4/)
+  expect(await violations(page)).toEqual([])
+})

@@ -98,12 +98,14 @@ test('after each action of a lecture, the caption and the figures concern that a
   await button(/Timestamps vs SWIM/).click()
   const pair = page.locator('.compare-pair[aria-busy="false"]')
   await expect(pair.getByRole('heading')).toHaveText([
-    /timestamps.*Timeout: 2\ss$/,
-    /SWIM.*Suspicion: 1\.5\ss · Cannot repeat 2 chosen calls$/,
+    /^Timestamps .* gives up after 2\ss/,
+    /^SWIM .* suspects a member for 1\.5\ss/,
   ])
+  const notes = page.locator('.strip-notes')
+  await expect(notes).toContainText('Cannot repeat 2 chosen calls')
   // The question replays the lecture's own crash, and pauses when the first run has detected it.
   const captions = pair.locator('.stage-caption')
-  await expect(pair.locator('.run-figures').filter({ hasText: 'Time to detect n3' })).not.toHaveCount(0)
+  await expect(page.locator('.answer-strip')).toContainText('a crash is detected sooner')
   await expect(button('Play')).toBeVisible()
   await expect(captions).toContainText([/^n3 is down/, /^n3 is down/])
   await expect(page.locator('aside')).toBeHidden()
@@ -118,12 +120,12 @@ test('after each action of a lecture, the caption and the figures concern that a
   await button('Kill n1').click()
   await playRounds(12)
   await expect(captions).toContainText([/^n1 is down/, /^n1 is down/])
-  await expect(pair.locator('.run-figures')).toContainText(['Time to detect n1', 'Time to detect n1'])
-  await expect(pair.getByRole('heading').last()).toContainText('Cannot repeat 2 chosen calls')
+  await expect(pair.locator('.standing')).toContainText([/, after /, /, after /])
+  await expect(notes).toContainText('Cannot repeat 2 chosen calls')
   await saveFrame('kill-in-both')
   await button('Another question').click()
   await button(/shorter timeout/).click()
-  await expect(pair.getByRole('heading')).toHaveText([/: 2\ss$/, /: 1\ss$/])
+  await expect(pair.getByRole('heading')).toHaveText([/^Timeout 2\ss /, /^Timeout 1\ss /])
   await saveFrame('other-comparison')
   await button('Stop comparing').click()
   await expect(page.locator('aside')).toBeVisible()

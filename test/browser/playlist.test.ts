@@ -177,7 +177,7 @@ test('a stop shows a comparison, and the next one ends it', async ({ page }) => 
   await call(page, 'load', { nodes: 3 })
   await addStops(page, 'alone')
   await compareTimeout(page, 1)
-  await expect(page.locator('.comparison-answer')).toContainText('detected the crash first')
+  await expect(page.locator('.comparison-answer')).toContainText('a crash is detected sooner')
   // At the start, the stop has nothing to play before the next one.
   await call(page, 'seek', 0)
   const nodes = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' }).locator('.graph-node')

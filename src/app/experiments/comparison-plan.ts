@@ -35,10 +35,9 @@ export function comparisonPlan(
   // A loss that the slider began later lasts for the whole of a trial, unless the loss is what is compared.
   const comparesLoss = steadyLoss(scenarios[0]) !== steadyLoss(scenarios[1])
   if (comparesLoss && loss !== steadyLoss(scenarios[0])) return null
-  const comparesSeeds = question.change?.name === 'seed'
   const [here, there] = scenarios.map((one) => ({
     ...withoutActions(one, registry),
-    seed: comparesSeeds ? one.seed : scenarios[0].seed,
+    seed: scenarios[0].seed,
     actions: withLoss([], comparesLoss ? steadyLoss(one) : loss) as readonly Action[],
   })) as [Scenario, Scenario]
 
@@ -55,7 +54,13 @@ export function comparisonPlan(
   const clusterAxis = { name: 'cluster', values: [first, second] }
   // The simplest plan comes first. A protocol axis would give the other protocol its default timeouts.
   const candidates = [
-    !comparesSeeds && single,
+    // An axis with a single seed says that the question is about chance.
+    setting === 'seed' && {
+      ...single,
+      scenario: { ...single.scenario, nodes: here.nodes },
+      across: { name: 'seed', values: [here.seed] },
+    },
+    single,
     setting &&
       setting !== PROTOCOL && {
         ...single,
@@ -64,8 +69,7 @@ export function comparisonPlan(
     { ...common, clusters, across: sizes, lines: clusterAxis },
     { ...common, clusters, across: clusterAxis },
   ]
-  const keys = [here, there].map(settingsKey)
-  const wanted = (comparesSeeds ? keys : [...new Set(keys)]).join()
+  const wanted = [...new Set([here, there].map(settingsKey))].join()
   const plan = candidates.find((candidate) => {
     const read = readPlan(candidate, registry)
     if (!read.ok) return false

@@ -1,5 +1,5 @@
 /** Answers a race's question from many runs, in the race's own sentences and bars. */
-import { mean } from 'd3'
+import { max, mean, min } from 'd3'
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { HEALTHY_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
@@ -15,11 +15,13 @@ import {
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import { compact } from '../../model/figures/figure.ts'
-import { type Answer, type Bar, type BarChart, priceChart } from '../../model/race/answer.ts'
+import { type Answer, type Bar, type BarChart, describeWin, priceChart } from '../../model/race/answer.ts'
 import type { Costs, Price } from '../../model/race/costs.ts'
 import { describePrice, weighPrice } from '../../model/race/price.ts'
 import { type Both, mapBoth, type Side } from '../../model/race/race.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
+import { PROTOCOL } from '../../views/compare/describe-change.ts'
+import { describeWorkings } from '../../views/compare/how-it-works.ts'
 import { priceOf } from '../../views/compare/question.ts'
 import { noteOnStart, reasonForDetection } from '../../views/compare/race-notes.ts'
 import type { RacedPlan } from './raced-plan.ts'
@@ -62,6 +64,7 @@ export function racedAnswerOf(
   const outcomes = OUTCOMES[plan.measure.name]
   const measured = measuredOutcomes(plan, found)
   if (!outcomes || !measured.includes(outcomes.time)) return null
+  if (plan.cells.length === 1) return chanceAnswerOf(results, outcomes.time, raced, t)
   const outcomeOf = (price: Price): string | undefined => measured.find((name) => name === outcomes[price])
   const verdictOn = (price: Price): Verdict => judgeCells(results, outcomeOf(price) ?? '', 0, 1)
 
@@ -97,18 +100,50 @@ export function racedAnswerOf(
       ]
     : [gain.chart]
 
-  const isChance = question.change?.name === 'seed'
-  const hasVerdict = !isChance && gain.verdict.kind !== 'too-few-runs'
   return {
-    gain: isChance ? text.raced.onlyChance : gain.sentence,
-    price: hasVerdict ? describePrice(weighed, names, gain.faster, t) : null,
+    gain: gain.sentence,
+    price: gain.verdict.kind === 'too-few-runs' ? null : describePrice(weighed, names, gain.faster, t),
     charts,
     notes: compact([
+      text.raced.means(plan.trials),
+      ...(question.change?.name === PROTOCOL
+        ? describeWorkings(raced, goal, registry, t).map((line, side) =>
+            text.raced.works(names[side] as string, line),
+          )
+        : []),
       goal === 'detect' && reasonForDetection(raced, gain.meansMs, registry, t),
       (price === 'messages' || price === 'bytes') && noteOnStart(raced, t),
     ]),
     outcomes: compact([outcomes.time, paid]),
   }
+}
+
+/** The fastest and the slowest of the runs, which all have the same settings. */
+function chanceAnswerOf(results: Results, outcome: string, raced: RacedPlan, t: Messages): RacedAnswer {
+  const { bars } = t.race
+  const text = findingsIn(t).raced
+  const times = timesOf(results, outcome, 0).map((ms) => ms ?? Number.POSITIVE_INFINITY)
+  const extremes = mapBoth([min(times), max(times)], (ms): Bar => {
+    if (ms === undefined || !Number.isFinite(ms))
+      return { value: max(times.filter(Number.isFinite)) ?? 0, text: bars.never, isOpen: true }
+    return { value: ms, text: timeFormatOf(raced, t).describe(ms) }
+  })
+  const chart: BarChart = { figure: 'time', title: bars.titles[raced.goal], bars: extremes }
+  return {
+    gain: text.onlyChance(results.plan.trials),
+    price: null,
+    charts: [chart],
+    notes: [],
+    outcomes: [outcome],
+  }
+}
+
+/** An update's time is in rounds, unless their length differs. `stepMs` is the precision. */
+function timeFormatOf({ goal, scenarios }: RacedPlan, t: Messages) {
+  const [{ roundMs }, other] = mapBoth(scenarios, ({ params }) => params)
+  return goal === 'spread' && roundMs === other.roundMs
+    ? { stepMs: roundMs / 10, describe: (ms: number) => t.race.rounds(Number((ms / roundMs).toFixed(1))) }
+    : { stepMs: 10, describe: t.format.exactSeconds }
 }
 
 function higherSideOf(verdict: Verdict): Side | null {
@@ -131,30 +166,28 @@ function timesOf({ plan, found }: Results, outcome: string, cell: Side): Runs {
   )
 }
 
-function gainOf(results: Results, outcome: string, { goal, names, scenarios }: RacedPlan, t: Messages) {
-  const { answer, bars, rounds } = t.race
+function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages) {
+  const { goal, names, scenarios } = raced
+  const { answer, bars } = t.race
   const text = findingsIn(t)
   const times = mapBoth(SIDES, (side) => timesOf(results, outcome, side))
   const verdict = judgePairs(...times)
   const finished = mapBoth(times, (runs) => runs.filter((ms) => typeof ms === 'number'))
-  const [{ roundMs }, other] = mapBoth(scenarios, ({ params }) => params)
-  const isInRounds = goal === 'spread' && roundMs === other.roundMs
   // The gap is that of the figures as they are shown.
-  const stepMs = isInRounds ? roundMs / 10 : 10
+  const { stepMs, describe } = timeFormatOf(raced, t)
   const meansMs = mapBoth(finished, (runs) =>
     runs.length > 0 ? stepMs * Math.round(Number(mean(runs)) / stepMs) : null,
   )
-  const describe = (ms: number): string =>
-    isInRounds ? rounds(Number((ms / roundMs).toFixed(1))) : t.format.exactSeconds(ms)
 
   const slower = higherSideOf(verdict)
   const faster = slower === null ? null : ((1 - slower) as Side)
   const areAllFinished = finished.every(({ length }) => length === verdict.pairs)
   const gapMs = faster !== null && areAllFinished ? Number(meansMs[1 - faster]) - Number(meansMs[faster]) : 0
+  const isOtherProtocol = scenarios[0].protocol !== scenarios[1].protocol
   const sentenceOf = (): string => {
     if (verdict.kind === 'too-few-runs') return text.tooFew(MIN_PAIRS)
     if (faster !== null)
-      return answer.with(names[faster], answer.sooner[goal](gapMs > 0 ? describe(gapMs) : ''))
+      return describeWin(names[faster], goal, gapMs > 0 ? describe(gapMs) : '', isOtherProtocol, t)
     if (meansMs.every((ms) => ms === null)) return text.raced.noneFinished
     return verdict.lower + verdict.higher === 0 ? answer.tie : text.raced.notClearlyFaster
   }

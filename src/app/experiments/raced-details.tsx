@@ -6,10 +6,11 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { AnswerBars } from '../../views/compare/answer-bars.tsx'
 import { usePage } from '../page.ts'
+import { outcomeTitle } from './axis-labels.ts'
 import type { MeasurementProgress } from './measurement.ts'
 import type { RacedAnswer } from './raced-answer.ts'
 import type { RacedPlan } from './raced-plan.ts'
-import { caveatsOf, summarizeResults } from './result-summary.ts'
+import { caveatsOf, type ShownResults, summarizeResults } from './result-summary.ts'
 
 interface Props {
   readonly answer: RacedAnswer
@@ -21,13 +22,15 @@ interface Props {
 
 export function RacedDetails({ answer, raced, progress: { plan, found, text }, outcome }: Props) {
   const t = useMessages()
-  const { means, leftOut } = findingsIn(t).raced
+  const { leftOut } = findingsIn(t).raced
   const own = useStore(usePage().forms, (forms) =>
     forms.leftOut?.text === text ? forms.leftOut.scenario : null,
   )
   const shown = { plan, found, outcome, centre: 'mean' } as const
+  // A rumour's time leaves out the nodes that it missed.
+  const companion = plan.measure.name === 'telling' ? 'residue' : null
+  const further = answer.outcomes.includes(outcome) ? companion : outcome
   const notes = compact([
-    means(plan.trials),
     own && leftOut(describeActions(own.actions, own.params, t)),
     ...answer.notes,
     ...(answer.outcomes.includes('falsePositives') ? caveatsOf(shown, t) : []),
@@ -36,7 +39,15 @@ export function RacedDetails({ answer, raced, progress: { plan, found, text }, o
     <div className="raced-details">
       <AnswerBars names={raced.names} charts={answer.charts} />
       <p className="note">{notes.join(t.steps.space)}</p>
-      {!answer.outcomes.includes(outcome) && <p>{summarizeResults(shown, t)[0]}</p>}
+      {further && <FurtherOutcome shown={{ ...shown, outcome: further }} />}
     </div>
   )
+}
+
+/** Its name comes first, or its verdict would be taken for that of the bars. */
+function FurtherOutcome({ shown }: { readonly shown: ShownResults }) {
+  const t = useMessages()
+  const title = outcomeTitle(shown.outcome, undefined, t)
+  const [text = ''] = summarizeResults(shown, t)
+  return <p>{text.startsWith(title) ? text : t.compare.is(title, text)}</p>
 }

@@ -1,5 +1,6 @@
 /** Recognises the experiment of a race. Like a race's question, it follows from how the two sides differ. */
-import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import { CLUSTER, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Both } from '../../model/race/race.ts'
 import { differenceOf, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
@@ -25,9 +26,13 @@ const GOALS: Readonly<Record<string, RacedPlan['goal']>> = {
 export function racedPlanOf(plan: SweepPlan, registry: Registry, t: Messages): RacedPlan | null {
   const goal = GOALS[plan.measure.name]
   const [first, second, third] = plan.cells
-  if (!goal || !first || !second || third) return null
+  if (!plan.cells.every(({ scenario }) => plan.measure.appliesTo(scenarioDeclaration(scenario, registry))))
+    return null
+  if (goal && first && !second && plan.across.name === 'seed')
+    return chancePlanOf(first.scenario, goal, registry, t)
+  // A plan that puts its setting on the horizontal axis was designed for another question.
+  if (!goal || !first || !second || third || !['nodes', CLUSTER].includes(plan.across.name)) return null
   const scenarios: Both<Scenario> = [first.scenario, second.scenario]
-  if (!scenarios.every((one) => plan.measure.appliesTo(scenarioDeclaration(one, registry)))) return null
   const [here, there] = scenarios
   const { changes } = differenceOf({ ...here, actions: [] }, { ...there, actions: [] }, registry)
   const loss = steadyLoss(here) === steadyLoss(there) ? [] : [{ name: LOSS.name, value: steadyLoss(there) }]
@@ -36,4 +41,16 @@ export function racedPlanOf(plan: SweepPlan, registry: Registry, t: Messages): R
   const labels = { here: cellLabel(plan, first, t), there: cellLabel(plan, second, t) }
   const names = shortNames(question, scenarios, labels, registry, t) ?? [labels.here, labels.there]
   return { question, scenarios, names, goal }
+}
+
+/** Two seeds have the same settings, so their experiment has one cell, and shows how far its runs lie apart. */
+function chancePlanOf(
+  scenario: Scenario,
+  goal: RacedPlan['goal'],
+  registry: Registry,
+  t: Messages,
+): RacedPlan {
+  const changes = [{ name: 'seed', value: scenario.seed + 1 }]
+  const question = questionOf(scenario, scenario, { ...NO_DIFFERENCE, changes }, registry)
+  return { question, scenarios: [scenario, scenario], names: findingsIn(t).raced.extremes, goal }
 }

@@ -77,7 +77,10 @@ export const enFindings = ({ number, plural, list }: Format) => ({
     more: (side: string, tally: string): string => `More with ${side} ${tally}.`,
     notClearlyFaster: 'Neither is clearly faster.',
     noneFinished: 'No run has finished on either side.',
-    onlyChance: 'Only the random choices differ, so any difference is chance.',
+    onlyChance: (runs: number): string =>
+      `These ${number(runs)} runs have the same settings, so any difference between them is chance.`,
+    extremes: ['Fastest run', 'Slowest run'] as readonly [string, string],
+    works: (side: string, how: string): string => `${side}: ${how}.`,
     means: (runs: number): string =>
       `Each side has ${number(runs)} ${plural(runs, 'run', 'runs')}, and a bar is the mean of those that finished.`,
     leftOut: (faults: string): string => `These runs leave out your own faults: ${faults}.`,

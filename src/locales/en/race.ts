@@ -46,7 +46,7 @@ export const enRace = ({ number, plural }: Format) => {
     central: () => 'reports to the monitor',
     rumour: calls('rumour'),
     'anti-entropy': calls('data'),
-    'peer-sampling': ({ policy }) => `a full view drops ${dropped[String(policy)]}`,
+    'peer-sampling': calls('view'),
   }
   /** How a node gives a member up, by protocol, if not simply after a silence. */
   const waits: ByName<(timeout: string, params: Params) => string> = {
@@ -109,9 +109,12 @@ export const enRace = ({ number, plural }: Format) => {
           `the rumour is sent ${timesAs(times, 'often', 'more often')}`,
       },
       with: (name: string, clause: string): string => `With ${name}, ${clause}.`,
+      withTimeouts: (name: string, clause: string): string => `With ${name} and these timeouts, ${clause}.`,
+      noRace: 'No race is under way. The figures follow both runs as they play.',
       but: (clause: string): string => `But ${clause}.`,
       tie: 'It is a tie.',
       tooRare: 'The risk is false positives, which can be too rare for one run to show.',
+      stillSent: 'Its price is known once both rumours have died out.',
       same: 'The two runs now have the same settings.',
       alreadyDead: (names: string, node: number): string =>
         `No winner: with ${names}, all had presumed ${nodeName(node)} dead before it crashed.`,
@@ -146,6 +149,8 @@ export const enRace = ({ number, plural }: Format) => {
       silence: (timeout: string): string => `gives up after ${timeout} without news`,
       loss: (percent: number): string =>
         percent === 0 ? 'every message arrives' : `${number(percent)}% of the messages are lost`,
+      furtherLoss: (percent: number): string => `${number(percent)}% loss, and the loss that you added`,
+      policy: (policy: string): string => `a full view drops ${dropped[policy]}`,
       seed: 'the same settings, with its own random choices',
       original: 'Gossip to 1 peer; on news, UpdateMemberList to all',
       script: 'runs a script',
@@ -207,7 +212,6 @@ export const enRace = ({ number, plural }: Format) => {
         'Loss does not help. The last news of the crashed node is just older, so its timeout ends earlier.',
       acquainted: 'SWIM starts with all members known, so no joins are counted.',
       joins: 'This traffic may include the joins.',
-      furtherLoss: 'The loss that you added during the run comes on top, in both runs.',
       mayNeverForget: 'Nothing guarantees that every view drops a crashed node.',
       paused: 'A paused node cannot get the update until it resumes.',
     },

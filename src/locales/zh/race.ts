@@ -73,9 +73,12 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
       rumours: (times) => `谣言的发送次数${timesOf(times, number)}`,
     },
     with: (name, clause) => `采用${quoted(name)}时，${clause}。`,
+    withTimeouts: (name, clause) => `在这组超时下，${quoted(name)}${clause}。`,
+    noRace: '目前没有比赛。播放时，各项指标随两边更新。',
     but: (clause) => `但${clause}。`,
     tie: '两边不分先后。',
     tooRare: '风险是误报，但它可能很少见，一次运行未必看得到。',
+    stillSent: '两边的谣言都消失后，才知道代价。',
     same: '两边的设置现在完全相同。',
     alreadyDead: (names, node) =>
       withSpaces`没有胜负：在${names}下，${nodeName(node)} 宕机之前就已被全体判定失效。`,
@@ -113,7 +116,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
       central: () => '向监控节点报告',
       rumour: calls('谣言'),
       'anti-entropy': calls('数据'),
-      'peer-sampling': ({ policy }) => `视图满时丢弃${DROPPED[String(policy)]}`,
+      'peer-sampling': calls('视图'),
     },
     waits: {
       swim: (timeout, { suspicion }) =>
@@ -123,6 +126,8 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     },
     silence: (timeout) => `${timeout}没有消息即判定失效`,
     loss: (percent) => (percent === 0 ? '消息全部送达' : `${number(percent)}% 的消息丢失`),
+    furtherLoss: (percent) => `${number(percent)}% 的丢包，再叠加运行中加入的丢包`,
+    policy: (policy) => `视图满时丢弃${DROPPED[policy]}`,
     seed: '设置相同，随机选择不同',
     original: '每轮 Gossip 1 个节点，有更新即 UpdateMemberList',
     script: '运行自定义代码',
@@ -174,7 +179,6 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     olderNews: '丢包并无好处：只是宕机节点的最后一条消息更旧，超时因此提前到期。',
     acquainted: 'SWIM 启动时已知全部成员，因此不计加入集群的流量。',
     joins: '这里的流量可能包含加入集群的消息。',
-    furtherLoss: '运行中加入的丢包在两边都另外叠加。',
     mayNeverForget: '并不保证每个视图最终都会移除宕机节点。',
     paused: '暂停的节点恢复之后才能得到更新。',
   },

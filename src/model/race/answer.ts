@@ -4,11 +4,11 @@ import { describeDetectionTime } from '../figures/detection.ts'
 import { describeCount, NO_VALUE } from '../figures/figure.ts'
 import type { Price } from './costs.ts'
 import { describeCost, describePrice, type WeighedPrice, weighPrice } from './price.ts'
-import { isOver } from './progress.ts'
+import { isOver, type Subject } from './progress.ts'
 import { type Both, mapBoth, type Race, type Side } from './race.ts'
 
 export interface Answer {
-  /** Who is faster; null without a race. */
+  /** Who is faster; null until the race has begun. */
   readonly gain: string | null
   /** What that costs; null until it is known. */
   readonly price: string | null
@@ -67,18 +67,25 @@ export function answerOf(race: Race, names: Both<string>, wanted: Price, t: Mess
   const isUndecided =
     subject !== null && outcome === 'open' && !results.every(({ progress }) => isOver(progress))
   const faster = typeof outcome === 'number' ? outcome : null
+  const isStillSent = mapBoth(results, ({ progress }) => progress?.isStillSent === true)
+  const { bars, ...chart } = priceChart(weighed, rounds, t)
+  const prices = { ...chart, bars: mapBoth(bars, (bar, side) => ({ ...bar, isOpen: isStillSent[side] })) }
+  const price = isStillSent.includes(true)
+    ? t.race.answer.stillSent
+    : describePrice(weighed, names, faster, t)
   return {
     gain: describeGain(race, names, t),
-    price: isUndecided ? null : describePrice(weighed, names, faster, t),
-    charts: [...gainCharts(race, t), priceChart(weighed, rounds, t)],
+    price: isUndecided ? null : price,
+    charts: [...gainCharts(race, t), prices],
   }
 }
 
 function describeGain(race: Race, names: Both<string>, t: Messages): string | null {
   const { answer } = t.race
   const { subject, results } = race
-  // Without any progress, the update has not been written yet, or its rounds are no longer in memory.
-  if (subject === null || results.every(({ progress }) => progress === null)) return null
+  if (subject === null) return answer.noRace
+  // The update has not been written yet, or its rounds are no longer in memory.
+  if (results.every(({ progress }) => progress === null)) return null
   const { goal, node } = subject
   const outcome = outcomeOf(race, t)
   if (outcome === 'void') {
@@ -86,8 +93,23 @@ function describeGain(race: Race, names: Both<string>, t: Messages): string | nu
     return (goal === 'forget' ? answer.notListed : answer.alreadyDead)(t.format.list(early), node)
   }
   if (outcome === 'tie') return answer.tie
-  if (outcome !== 'open') return answer.with(names[outcome], answer.sooner[goal](''))
+  if (outcome !== 'open') return describeWin(names[outcome], goal, '', race.isOtherProtocol, t)
   return (results.every(({ progress }) => isOver(progress)) ? answer.abandoned : answer.open)[goal](node)
+}
+
+/** Which of two protocols detects a crash sooner depends on their timeouts, so the sentence says so. */
+export function describeWin(
+  name: string,
+  goal: Subject['goal'],
+  by: string,
+  isOtherProtocol: boolean,
+  t: Messages,
+): string {
+  const { answer } = t.race
+  return (isOtherProtocol && goal === 'detect' ? answer.withTimeouts : answer.with)(
+    name,
+    answer.sooner[goal](by),
+  )
 }
 
 function gainCharts(race: Race, t: Messages): BarChart[] {

@@ -31,6 +31,8 @@ export interface Progress {
   readonly ms: number | null
   /** Whether it can no longer finish: the node has restarted, or the rumour has died out. */
   readonly isAbandoned: boolean
+  /** Set while a rumour is still being sent, so that its traffic is not yet known. */
+  readonly isStillSent?: boolean
   /** When the node crashed or wrote its update, and how long ago that is. */
   readonly startTick: number
   readonly elapsedMs: number
@@ -75,6 +77,11 @@ export function isOver(progress: Progress | null): boolean {
   return progress !== null && (progress.ms !== null || progress.isAbandoned)
 }
 
+/** Whether its price is known too. */
+export function isSettled(progress: Progress | null): boolean {
+  return isOver(progress) && !progress?.isStillSent
+}
+
 function detectionProgress(run: Run, node: number, position: number): Progress | null {
   const detection = latestDetection(run, node, position)
   const crash = latestCrashAt(run.trace, position, node)
@@ -115,11 +122,13 @@ function spreadProgress(run: Run, update: Followed, position: number): Progress 
   const total = countUp(frameAt(trace, position))
   const rounds = roundsToReachAll(trace, curve, total)
   const ms = rounds === null ? null : rounds * runTimeBase(run).roundMs
+  const isDead = hasDiedOut(run, position)
   return {
     count: curve.now.count,
     total,
     ms,
-    isAbandoned: ms === null && hasDiedOut(run, position),
+    isAbandoned: ms === null && isDead,
+    isStillSent: spreadsRumour(run.protocol) && !isDead,
     ...since(run, curve.first.tick, position),
   }
 }

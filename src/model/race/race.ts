@@ -30,6 +30,7 @@ export interface RunResult {
 export interface Race {
   readonly subject: Subject | null
   readonly results: Both<RunResult>
+  readonly isOtherProtocol: boolean
   /** The length of a round; null if it differs between the runs. */
   readonly roundMs: number | null
   /** The rounds that have begun; null if they differ in length. */
@@ -61,7 +62,8 @@ export function readRace(run: Run, other: Run): Race {
     }
   })
   const { roundMs, ticksPerRound } = runTimeBase(run)
+  const race = { subject, results, isOtherProtocol: run.protocol.name !== other.protocol.name }
   return roundMs === runTimeBase(other).roundMs
-    ? { subject, results, roundMs, rounds: Math.ceil(run.frame.tick / ticksPerRound) }
-    : { subject, results, roundMs: null, rounds: null }
+    ? { ...race, roundMs, rounds: Math.ceil(run.frame.tick / ticksPerRound) }
+    : { ...race, roundMs: null, rounds: null }
 }

@@ -2,7 +2,7 @@
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Breakpoint } from '../../session/player/playback-loop.ts'
 import type { Run } from '../../session/session.ts'
-import { isOver, progressOf, subjectOf } from './progress.ts'
+import { isOver, isSettled, progressOf, subjectOf } from './progress.ts'
 
 /** Each search costs a few frames of the trace. With two rounds, only the top speed ever has to wait for the next. */
 const LOOKAHEAD_ROUNDS = 2
@@ -18,7 +18,7 @@ export function roundsAhead(run: Run, other: Run): readonly [from: number, to: n
 }
 
 /**
- * Returns the end of the round in which the next run finishes or, with `untilBoth`, the last one. If that is not within
+ * Returns the end of the round in which the next run finishes or, with `untilBoth`, both are settled. If that is not within
  * the rounds ahead, playback is only to wait at their end.
  */
 export function raceStopOf(run: Run, other: Run, untilBoth: boolean): Breakpoint {
@@ -30,7 +30,9 @@ export function raceStopOf(run: Run, other: Run, untilBoth: boolean): Breakpoint
     const subject = subjectOf(run, other, ticksAt(round))
     if (subject === null) continue
     const countOver = ([here, there]: readonly [number, number]): number =>
-      [progressOf(run, subject, here), progressOf(other, subject, there)].filter(isOver).length
+      [progressOf(run, subject, here), progressOf(other, subject, there)].filter(
+        untilBoth ? isSettled : isOver,
+      ).length
     const before = countOver(ticksAt(round - 1))
     if (before < 2 && countOver(ticksAt(round)) >= (untilBoth ? 2 : before + 1))
       return { position: round * ticksPerRound }

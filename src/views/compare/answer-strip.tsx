@@ -10,6 +10,7 @@ import { stopComparing } from './compare-button.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
 import { describeQuestion } from './question.ts'
 import { AnswerSentences, FigureTable, RaceButton, readAnswer } from './race-answer.tsx'
+import { notesOnSetup } from './race-notes.ts'
 import { type Pairing, useBothRuns } from './use-comparison.ts'
 
 interface Props extends RunProps {
@@ -23,9 +24,14 @@ export function AnswerStrip({ run, otherRun, comparison, pairing }: Props) {
   const shown = useBothRuns(run, otherRun, (...runs) => {
     const race = readRace(...runs)
     const answer = readAnswer(race, pairing, t)
-    return { race, answer, rows: tableOf(race, answer, runs, t).main }
+    return {
+      race,
+      answer,
+      rows: tableOf(race, answer, runs, t).main,
+      notes: notesOnSetup(runs[0], pairing, comparison, t),
+    }
   })
-  const { race = null, answer, rows = [] } = shown ?? {}
+  const { race = null, answer, rows = [], notes = [] } = shown ?? {}
   return (
     <>
       <div className="compare-controls">
@@ -45,6 +51,13 @@ export function AnswerStrip({ run, otherRun, comparison, pairing }: Props) {
         <FigureTable names={pairing.names} rows={rows} />
         <AnswerBars names={pairing.names} charts={answer?.charts ?? []} />
       </section>
+      {notes.length > 0 && (
+        <p className="note strip-notes">
+          {notes.map((note) => (
+            <span key={note}>{note} </span>
+          ))}
+        </p>
+      )}
     </>
   )
 }

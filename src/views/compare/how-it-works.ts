@@ -7,10 +7,11 @@ import { isOriginalSystem } from '../../session/original-system.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
+import { hasFurtherLoss } from './short-names.ts'
 import type { Pairing } from './use-comparison.ts'
 
 export function describeWorkings(
-  { question, scenarios }: Pairing,
+  { question, scenarios }: Pick<Pairing, 'question' | 'scenarios'>,
   goal: Subject['goal'] | null,
   registry: Registry,
   t: Messages,
@@ -19,10 +20,12 @@ export function describeWorkings(
   const setting = question.change?.name ?? ''
   return mapBoth(scenarios, (scenario) => {
     const { protocol, params, code } = scenario
-    if (setting === LOSS.name) return how.loss(steadyLoss(scenario))
+    if (setting === LOSS.name)
+      return (hasFurtherLoss(scenario) ? how.furtherLoss : how.loss)(steadyLoss(scenario))
     if (setting === 'seed') return how.seed
     // A script may do anything with its settings.
     if (code) return how.script
+    if (setting === 'policy') return how.policy(String(params.policy))
     const timeout = goal === 'spread' ? null : describeTimeout(scenario, registry, t)
     const sends = how.sends[protocol]?.(params) ?? ''
     if (timeout === null) return isOriginalSystem(scenario) ? how.original : sends

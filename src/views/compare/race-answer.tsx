@@ -2,12 +2,13 @@
 import './race-answer.css'
 import type { Messages } from '../../locales/index.ts'
 import { type Answer, answerOf } from '../../model/race/answer.ts'
-import { isOver } from '../../model/race/progress.ts'
+import { isSettled } from '../../model/race/progress.ts'
 import type { Both, Race } from '../../model/race/race.ts'
 import type { Row } from '../../model/race/table.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Comparison } from '../../session/comparison/comparison.ts'
 import { peek, type RunProps } from '../../session/session.ts'
+import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { Icon } from '../../ui/icon.tsx'
@@ -23,8 +24,9 @@ export function readAnswer(race: Race, { question, scenarios, names }: Pairing, 
   const answer = answerOf(race, names, priceOf(question, race.subject?.goal ?? question.goal), t)
   const { same, level, tooRare } = t.race.answer
   if (sameScenario(...scenarios)) return { ...answer, gain: same, price: null }
-  // A small cluster's short run would otherwise teach that a shorter timeout is free.
-  const seemsFree = TIMEOUTS.includes(question.change?.name ?? '') && answer.price === level.noMistakes
+  // A small cluster's short run would otherwise teach that a shorter timeout, or loss, is free.
+  const seemsFree =
+    [...TIMEOUTS, LOSS.name].includes(question.change?.name ?? '') && answer.price === level.noMistakes
   return seemsFree ? { ...answer, price: tooRare } : answer
 }
 
@@ -87,7 +89,7 @@ interface RaceButtonProps extends RunProps {
 export function RaceButton({ run, comparison, pairing: { question }, race }: RaceButtonProps) {
   const { buttons } = useMessages().race
   const isUnderWay =
-    race === null || (race.subject && !race.results.every(({ progress }) => isOver(progress)))
+    race === null || (race.subject && !race.results.every(({ progress }) => isSettled(progress)))
   const addsFault = race !== null && !race.subject && question.goal !== 'spread'
   const isAllowed = useViewState(run, (viewState) => mayStart(viewState, addsFault))
   if (!isAllowed || (question.goal === null && !race?.subject)) return null

@@ -14,7 +14,7 @@ import type { Registry } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { describeLatency, PROTOCOL } from './describe-change.ts'
 import { ownLatencyOf, visibleChanges } from './protocol-change.ts'
-import { hasFurtherLoss } from './short-names.ts'
+import { priceOf } from './question.ts'
 import type { Pairing } from './use-comparison.ts'
 
 export function raceNotes(
@@ -27,18 +27,25 @@ export function raceNotes(
 ): string[] {
   const { notes } = t.race
   const { subject, results } = race
-  const setting = pairing.question.change?.name ?? ''
   const showsRate = charts.some(({ figure }) => figure === 'messages' || figure === 'bytes')
   const isWaiting = subject?.goal === 'spread' && !isOver(results[0].progress)
   const timesMs = mapBoth(results, ({ progress }) => progress?.ms ?? null)
   return compact([
-    ...notesOnSettings(run, pairing, difference),
+    ...notesOnSetup(run, pairing, difference, t),
     subject?.goal === 'detect' && reasonForDetection(pairing, timesMs, run.registry, t),
-    noteOnNetwork(run, pairing, t),
-    showsRate && (results.some(({ hasJoins }) => hasJoins) ? notes.joins : noteOnStart(pairing, t)),
-    setting === LOSS.name && hasFurtherLoss(pairing.scenarios[0]) && notes.furtherLoss,
+    showsRate && results.some(({ hasJoins }) => hasJoins) && notes.joins,
     subject?.goal === 'forget' && notes.mayNeverForget,
     isWaiting && run.frame.frozen.includes(1) && notes.paused,
+  ])
+}
+
+/** What a fair reading of the race depends on. These notes do not change as it plays. */
+export function notesOnSetup(run: Run, pairing: Pairing, difference: Difference, t: Messages): string[] {
+  const isAboutTraffic = priceOf(pairing.question, pairing.question.goal) !== 'falsePositives'
+  return compact([
+    ...notesOnSettings(run, pairing, difference),
+    noteOnNetwork(run, pairing, t),
+    isAboutTraffic && noteOnStart(pairing, t),
   ])
 }
 

@@ -45,13 +45,13 @@ export function SideBySide({ run: handle, otherRun: otherHandle, view, fullNames
     pairing && describeWorkings(pairing, race?.subject?.goal ?? pairing.question.goal, run.registry, t)
   const isStarting = otherRun.frame.tick === 0 && run.frame.tick > 0
   // A caption would only repeat its heading, unless it tells a step or a round.
-  const isNarrated = usePlayer(run, ({ lastMove }) => lastMove !== 'other')
+  const narrated = usePlayer(run, ({ lastMove }) => (lastMove === 'other' ? undefined : lastMove))
   return (
     <div
       className="compare-pair"
       data-form={form}
       data-racing={race?.subject?.goal}
-      data-narrated={isNarrated || undefined}
+      data-narrated={narrated}
       aria-busy={!areInSync(run, otherRun)}
     >
       {(form === 'lesson' ? [there, here] : [here, there]).map((linked) => {

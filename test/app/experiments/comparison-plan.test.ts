@@ -43,7 +43,7 @@ async function shownFor({ scenario, tick, node }, goal) {
 
 test.each(someOf(CASES, 8))(
   '%s, %s: the outcome is the figure of the comparison',
-  async (_protocol, _kind, scenario, { difference, rerun }) => {
+  async (_, kind, scenario, { difference, rerun }) => {
     const here = rerun ?? scenario
     const there = comparisonScenario(here, difference, registry).value
     const { goal } = questionOf(here, there, difference, registry)
@@ -52,7 +52,8 @@ test.each(someOf(CASES, 8))(
     if (goal === 'forget' || goal === null) return expect(experiment).toBeNull()
 
     const plan = planOf(experiment.plan)
-    expect(plan.cells.map((cell) => withoutSeed(cell.scenario))).toEqual([here, there].map(withoutSeed))
+    const compared = kind === 'seed' ? [here] : [here, there]
+    expect(plan.cells.map((cell) => withoutSeed(cell.scenario))).toEqual(compared.map(withoutSeed))
     for (const cell of plan.cells.keys()) {
       const trial = prepareTrial(plan, cell, 0)
       const outcomes = runSweepTrial(plan, cell, 0)

@@ -66,7 +66,10 @@ test.each([
     'timeout',
     'With Timeout 1 s, a crash is detected sooner. But running nodes are presumed dead more often.',
   ],
-  ['protocol', 'With Timestamps, a crash is detected sooner. But a node sends 6.4 times as many bytes.'],
+  [
+    'protocol',
+    'With Timestamps and these timeouts, a crash is detected sooner. But a node sends 6.4 times as many bytes.',
+  ],
   [
     'exchange',
     'With Push-pull, an update reaches all nodes sooner. But a node sends twice as many messages.',
@@ -104,7 +107,7 @@ test.each(QUESTIONS)(
     const raced = racedPlanOf(plan, registry, en)
     expect([describeQuestion(raced, raced.goal, en), raced.names]).toEqual([
       describeQuestion(pairing, null, en),
-      pairing.names,
+      kind === 'seed' ? ['Fastest run', 'Slowest run'] : pairing.names,
     ])
   },
 )
@@ -131,6 +134,23 @@ test.each(PAID_IN_RATES)(
   },
 )
 
+test.each([12, 64])('a rumour among %i nodes has its price once it has died out', async (nodes) => {
+  const scenario = clusterOf('rumour', nodes)
+  const run = openLocalRun(scenario)
+  const { playOut, manager } = showComparison(run)
+  const suggestion = suggestionOf(scenario, 'exchange')
+  await askQuestion(run, suggestion)
+  const answerNow = async () =>
+    readAnswer(readRace(run, await playOut(100)), describePairing(run, suggestion.difference, en), en)
+  expect((await answerNow()).price).toBe(en.race.answer.stillSent)
+  manager.playUntilBothFinish()
+  const answers = [await answerNow(), measure(scenario, 'exchange', 30).answer]
+  for (const { price, charts } of answers) {
+    expect(price).toMatch(/^(But|With Pull,) the rumour is sent [\d.]+ times as often\.$/)
+    expect(charts[1].bars[1].value).toBeGreaterThan(charts[1].bars[0].value)
+  }
+})
+
 describe('the experiment', () => {
   const OPENING = defaultScenario(WORKER_REGISTRY, 12)
 
@@ -144,7 +164,7 @@ describe('the experiment', () => {
   test('says why loss seems to help', () => {
     const { answer } = measure(OPENING, 'loss', 100)
     expect(answer.gain).toMatch(/^With Loss 20%, a crash is detected 0\.0\d\ss sooner\.$/)
-    expect(answer.notes).toEqual([en.race.notes.olderNews])
+    expect(answer.notes).toContain(en.race.notes.olderNews)
   })
 
   test('crowns no seed, and no side after too few runs', () => {
@@ -156,6 +176,15 @@ describe('the experiment', () => {
       gain: expect.stringContaining('at least 6'),
       price: null,
     })
+  })
+
+  test('about chance shows its fastest and its slowest run', () => {
+    const { results, answer } = measure(OPENING, 'seed', 30)
+    const rounds = results.found.flatMap(({ values }) => values.allKnow)
+    expect(answer.charts[0].bars.map(({ text }) => text)).toEqual(
+      [Math.min(...rounds), Math.max(...rounds)].map(en.race.rounds),
+    )
+    expect(Math.min(...rounds)).toBeLessThan(Math.max(...rounds))
   })
 
   test('does not call a rumour fast that died out early', () => {
@@ -183,11 +212,15 @@ describe('the experiment', () => {
   })
 
   test.each([
-    ['three values', { measure: 'spreading', across: { name: 'fanout', values: [1, 2, 3] } }],
-    ['another measure', { measure: 'calm', across: { name: 'fanout', values: [1, 2] } }],
+    ['three values', { measure: 'spreading', across: { name: 'nodes', values: [4, 8, 12] } }],
+    ['another measure', { measure: 'calm', across: { name: 'nodes', values: [4, 8] } }],
+    [
+      'a setting along the axis',
+      { measure: 'telling', scenario: { protocol: 'rumour' }, across: { name: 'k', values: [1, 2] } },
+    ],
     [
       'a measure that does not apply',
-      { measure: 'spreading', across: { name: 'protocol', values: ['timestamps', 'swim'] } },
+      { measure: 'spreading', scenario: { protocol: 'swim' }, across: { name: 'nodes', values: [4, 8] } },
     ],
   ])('of %s is no race', (_, raw) => {
     expect(racedPlanOf(planOf(raw), registry, en)).toBeNull()

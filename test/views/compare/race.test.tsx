@@ -19,8 +19,10 @@ import { WORKER_REGISTRY as registry } from '../../../src/sim/engine/browser-reg
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { compareWithScenario } from '../../../src/views/compare/commands.ts'
+import { describeWorkings } from '../../../src/views/compare/how-it-works.ts'
 import { startRace } from '../../../src/views/compare/start-race.ts'
 import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import { describePairing } from '../../../src/views/compare/use-comparison.ts'
 import { RunBeliefChart } from '../../../src/views/panel/crash-chart.tsx'
 import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -149,9 +151,13 @@ function expectAgreement(run, otherRun) {
   const first = both[0].took <= both[1].took ? 0 : 1
   if (both[first].time === null) expect(answer).toMatch(/Neither run has|^No winner/)
   else if (both[0].time === both[1].time) expect(answer).toMatch(/^It is a tie\./)
-  else expect(answer).toMatch(new RegExp(`^With ${names[first]}, [^.]* sooner\\.`))
+  else expect(answer).toMatch(new RegExp(`^With ${names[first]}( and these timeouts)?, [^.]* sooner\\.`))
   if (both[first].time === null) return both
 
+  if (answer.endsWith('died out.')) {
+    expect(run.protocol.name).toBe('rumour')
+    return both
+  }
   const price = PRICES[priceTitle]
   const dearer = both[0][price] > both[1][price] ? 0 : 1
   const differs = both[dearer][price] > (price === 'falsePositives' ? 1 : 1.25) * both[1 - dearer][price]
@@ -192,7 +198,8 @@ test.each(someOf(CASES, 12))(
       if (panelOf(run).buttons[0] === 'Run until both finish') manager.playUntilBothFinish()
       await playOut(LAST_ROUND)
       const rounds = finishedRounds(expectAgreement(run, otherRun))
-      if (rounds.length === 2) expect(roundNow()).toBe(Math.max(...rounds))
+      if (scenario.protocol === 'rumour') expect(panelOf(run).answer).not.toContain('Its price is known')
+      else if (rounds.length === 2) expect(roundNow()).toBe(Math.max(...rounds))
     }
 
     await run.undo()
@@ -377,7 +384,11 @@ test('runs are not named after a loss that the slider has added to', async () =>
   const { run, playOut } = await ask(scenario, { name: 'loss', value: 20 }, 60)
   await playOut()
   expect(panelOf(run).names).toEqual(['Base loss 0%', 'Base loss 20%'])
-  expect(panelOf(run).text).toContain('comes on top, in both runs')
+  const pairing = describePairing(run, run.viewState.get().twin, en)
+  expect(describeWorkings(pairing, 'detect', registry, en)).toEqual([
+    '0% loss, and the loss that you added',
+    '20% loss, and the loss that you added',
+  ])
 })
 
 test('a race that waits for a paused node says so', async () => {
@@ -522,3 +533,15 @@ test('a suspected member has the chart of beliefs, with a scale and no count of 
   expect(markup).toMatch(/>all 11<.*>0</)
   expect(markup).not.toContain('mistakes')
 })
+
+test.each(CASES.filter(([, kind]) => kind !== 'seed'))(
+  '%s, %s: the lines under the names say how the runs differ',
+  (_protocol, _kind, scenario, { difference, rerun }) => {
+    for (const t of [en, zh]) {
+      const pairing = describePairing(openLocalRun(rerun ?? scenario), difference, t)
+      const lines = describeWorkings(pairing, pairing.question.goal, registry, t)
+      expect(lines[0]).not.toBe(lines[1])
+      expect(lines.join()).not.toMatch(/undefined|NaN/)
+    }
+  },
+)

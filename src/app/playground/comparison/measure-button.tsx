@@ -19,7 +19,7 @@ interface Props extends RunProps {
   readonly hasDiedOut: boolean
 }
 
-/** Repeats a comparison with many seeds. It is absent if no plan can express the comparison. */
+/** Repeats a comparison with many seeds. The button is absent if no plan can express the comparison. */
 export function MeasureButton({ run, pairing, goal, hasDiedOut }: Props) {
   const { route, forms } = usePage()
   const { compare } = useMessages()
@@ -28,7 +28,7 @@ export function MeasureButton({ run, pairing, goal, hasDiedOut }: Props) {
     () => comparisonPlan(pairing, goal, loss, run.registry),
     [pairing, goal, loss, run],
   )
-  if (experiment === null) return null
+  if (experiment === null) return goal && <p className="measure-offer">{compare.oneSeed}</p>
   const outcome = hasDiedOut ? 'residue' : experiment.outcome
   const open = (): void => {
     const text = planText(experiment.plan)
