@@ -176,6 +176,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
       took: (newer: number): string =>
         `Receive ${newer === 0 ? 'finds nothing newer' : `merges ${entries(newer)}`}.`,
       onward: (nodes: Nodes): string => `That is news, so ${does(nodes, 'calls')} UpdateMemberList.`,
+      either: 'Gossip or UpdateMemberList',
       round: 'Nodes call Gossip each round, and UpdateMemberList on news.',
       removal: 'The article leaves that to selectRandomNode.',
     },

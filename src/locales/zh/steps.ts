@@ -148,6 +148,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       took: (newer) =>
         `Receive ${newer === 0 ? '没有发现较新的条目' : `合并了 ${number(newer)} 个较新的条目`}。`,
       onward: (nodes) => `列表有更新，所以 ${names(nodes)} 调用 UpdateMemberList。`,
+      either: 'Gossip 或 UpdateMemberList',
       round: '节点每轮调用 Gossip，得知更新时调用 UpdateMemberList。',
       removal: '原文把移除交给 selectRandomNode。',
     },

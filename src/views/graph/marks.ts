@@ -176,6 +176,8 @@ function marksIn(input: SceneInput): string[] {
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)
       .flatMap(({ icon }) => (icon ? `state ${icon}` : [])),
-    ...messages.flatMap(({ kind }) => (kind === null ? [] : mutedMessage(kinds[kind]?.key ?? ''))),
+    ...messages.flatMap(({ kind, isSpare }) =>
+      kind === null || isSpare ? [] : mutedMessage(kinds[kind]?.key ?? ''),
+    ),
   ]
 }

@@ -8,6 +8,7 @@ import { readMemberLists } from '../../model/lists/rows.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { beliefsShown } from '../../model/simulated/beliefs.ts'
+import { isOriginalSystem } from '../../session/original-system.ts'
 import type { Run } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import {
@@ -138,7 +139,10 @@ function messageItems(run: Run, t: Messages): LegendItems {
   const arrows = arrowsOf(protocol.messageKinds, inUse)
   const kinds = inUse.map((kind): LegendItem => {
     const sign = arrowSymbol(arrows[protocol.messageKinds.indexOf(kind)] as Arrow, 'ink')
-    return { name: mutedMessage(kind.name), sign, text: kindName(t.messageKinds, kind), hides: true }
+    const text = isOriginalSystem(schedule.scenario)
+      ? t.steps.original.either
+      : kindName(t.messageKinds, kind)
+    return { name: mutedMessage(kind.name), sign, text, hides: true }
   })
   return [news, ...kinds, { name: 'stream', sign: LEGEND_SYMBOLS.stream, text: t.legend.stream }]
 }

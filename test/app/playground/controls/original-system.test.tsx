@@ -1,12 +1,14 @@
 /** The original system's entry in the protocol menu. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { clusterTimeoutPlan, tryFragment } from '../../../../src/app/experiments/timeout/cluster-timeout.ts'
 import { withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { OriginalPanel } from '../../../../src/app/playground/original-panel.tsx'
 import { en } from '../../../../src/locales/en.ts'
 import { zh } from '../../../../src/locales/zh.ts'
 import { isOriginalSystem, menuEntryOf, ORIGINAL_ENTRY } from '../../../../src/session/original-system.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
+import { readFragment } from '../../../../src/session/share/link.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { suggestionsFor } from '../../../../src/views/compare/suggestions.ts'
 import { describePairing } from '../../../../src/views/compare/use-comparison.ts'
@@ -14,6 +16,7 @@ import { drawAt, openLocalRun } from '../../../support/open-run.ts'
 import { textsOf } from '../../../support/page-text/render.tsx'
 import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { digestOf, play, scenarioOf } from '../../../support/play.ts'
+import { planOf } from '../../../support/sweep.ts'
 
 const ORDINARY = defaultScenario(WORKER_REGISTRY, 5)
 const MANUAL = JSON.parse(
@@ -117,6 +120,14 @@ test.each([
   const params = { spread: 'relay', tFailMs, tCleanupMs }
   const scenario = scenarioOf({ nodes: 5, seed: 7, params, actions: [{ at: 30, kind: 'kill', node: 1 }] })
   expect(digestOf(play(scenario, 30))).toBe(digest)
+})
+
+test('the timeout finder’s link stays in it', async () => {
+  const run = await openOriginal()
+  const plan = planOf(clusterTimeoutPlan({ scenario: shown(run), registry: run.registry }))
+  const fragment = tryFragment(plan, { cell: 1, detection: { p95: 1000 } }, run.registry)
+  const { scenario } = readFragment(fragment, run.registry).value
+  expect([isOriginalSystem(scenario), scenario.params.tFailMs]).toEqual([true, plan.across.values[1]])
 })
 
 test('it opens before any message is in flight', async () => {
