@@ -62,7 +62,7 @@ export const PICTURES = {
     run: { scenario: KILLED, tick: 90, observer: 0 },
   },
   compare: {
-    shows: 'detected the crash first',
+    shows: 'a crash is detected sooner',
     run: {
       scenario: { ...KILLED, nodes: 12, params: { ...KILLED.params, tFailMs: 2000 } },
       tick: 110,
