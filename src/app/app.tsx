@@ -53,9 +53,11 @@ const PAGE_COMPONENTS = {
   worksheet: lazy(async () => (await import('./lessons/exercises/worksheet.tsx')).Worksheet, DialogLoading, {
     prefetch: false,
   }),
+  // It comes with its text in every language.
   experiments: lazy(
     async () => (await import('./experiments/experiments-page.tsx')).ExperimentsPage,
     DialogLoading,
+    { prefetch: false },
   ),
 }
 

@@ -14,7 +14,6 @@ import { enNode, enSwim } from './en/details.ts'
 import { enErrors } from './en/errors.ts'
 import { enEvents } from './en/events.ts'
 import { enExercises, enExerciseTitles } from './en/exercises.ts'
-import { enExperiments } from './en/experiments.ts'
 import { enFaultMenu } from './en/fault-menu.ts'
 import { enFaultFields, enFaults } from './en/faults.ts'
 import { enGlossary } from './en/glossary.ts'
@@ -49,6 +48,7 @@ import { enSuggestions } from './en/suggestions.ts'
 import { enTables } from './en/tables.ts'
 import { enTimeout } from './en/timeout.ts'
 import { enViewNames, enViews } from './en/views.ts'
+import { enWorkings } from './en/workings.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
 import type { Language } from './language.ts'
@@ -85,6 +85,7 @@ export const en = {
   ...enEmbedding,
   ...enCompare,
   race: enRace(format),
+  workings: enWorkings(format),
   /** By kind. */
   faultMessages,
   faultFields: enFaultFields,
@@ -110,7 +111,6 @@ export const en = {
   ...enTimeout(format),
   ...enLogFindings(format),
   spaceTime: enSpaceTime(format),
-  experiments: enExperiments(format),
   logs: enLogs(format),
   playlist: enPlaylist(format),
   taskMessages: enTasks,

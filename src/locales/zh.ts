@@ -17,7 +17,6 @@ import { zhNode, zhSwim } from './zh/details.ts'
 import { zhErrors } from './zh/errors.ts'
 import { zhEvents } from './zh/events.ts'
 import { zhExercises, zhExerciseTitles } from './zh/exercises.ts'
-import { zhExperiments } from './zh/experiments.ts'
 import { zhFaultMenu } from './zh/fault-menu.ts'
 import { zhFaultFields, zhFaults } from './zh/faults.ts'
 import { zhGlossary } from './zh/glossary.ts'
@@ -52,6 +51,7 @@ import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
 import { zhTimeout } from './zh/timeout.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
+import { zhWorkings } from './zh/workings.ts'
 
 const format = createFormat('zh-CN')
 const faultMessages = zhFaults(format)
@@ -85,6 +85,7 @@ export const zh: Messages = {
   ...zhEmbedding,
   ...zhCompare,
   race: zhRace(format),
+  workings: zhWorkings(format),
   faultMessages,
   faultFields: zhFaultFields,
   faults: faultNames(faultMessages),
@@ -109,7 +110,6 @@ export const zh: Messages = {
   ...zhTimeout(format),
   ...zhLogFindings(format),
   spaceTime: zhSpaceTime(format),
-  experiments: zhExperiments(format),
   logs: zhLogs(format),
   playlist: zhPlaylist(format),
   taskMessages: zhTasks,

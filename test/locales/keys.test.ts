@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest'
 import { CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { CODE_REFERENCE } from '../../src/locales/code-reference.ts'
+import { experimentsIn } from '../../src/locales/experiments.ts'
 import { findingsIn } from '../../src/locales/findings.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { ORIGINAL_TEXTS } from '../../src/locales/original.ts'
-import { workingsIn } from '../../src/locales/workings.ts'
 
 const isTable = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -24,7 +24,7 @@ const allMessages = async (language) => ({
   lazy: {
     challenges: CHALLENGE_TEXTS[language],
     findings: findingsIn(await loadMessages(language)),
-    workings: workingsIn(await loadMessages(language)),
+    experiments: experimentsIn(await loadMessages(language)),
     reference: CODE_REFERENCE[language],
     original: ORIGINAL_TEXTS[language],
   },

@@ -1,6 +1,7 @@
 /** The progress bar and controls of an experiment. */
 import { type ReactNode, useState } from 'react'
 import { missingOutcomes } from '../../experiments/sweep/block.ts'
+import { experimentsIn } from '../../locales/experiments.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
@@ -142,7 +143,7 @@ function RunAgain({ runs }: { readonly runs: number }) {
 
 /** An experiment's answer, which is shown once all runs are done. */
 export function Answer({ progress, children }: Props & { readonly children: ReactNode }) {
-  const { experiments } = useMessages()
+  const experiments = experimentsIn(useMessages())
   const { state, done, plan } = progress
   const stopped = canResume(progress) ? experiments.stopped : experiments.cannotResume
   const pending = state === 'running' ? experiments.pending : stopped

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef } from 'react'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { attempt, rootField } from '../../formats/field.ts'
 import { readWrittenPlan } from '../../formats/plan.ts'
+import { experimentsIn } from '../../locales/experiments.ts'
 import { useLiveValue, useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { inflate } from '../../session/share/deflate.ts'
@@ -78,7 +79,9 @@ interface QuestionListProps {
 }
 
 function QuestionList({ latest, error }: QuestionListProps) {
-  const { pages, experiments, measure, timeout, logs, errors } = useMessages()
+  const t = useMessages()
+  const { pages, measure, timeout, logs, errors } = t
+  const experiments = experimentsIn(t)
   const isListed = latest !== null && questionOf(latest.text) !== undefined
   return (
     <ContentPage heading={pages.experiments}>
@@ -132,7 +135,8 @@ function Experiment({ run, form, linked, question, progress }: ExperimentProps) 
   const page = usePage()
   const measurement = measurementOf(page)
   const t = useMessages()
-  const { errors, experiments, measure, timeout } = t
+  const { errors, measure, timeout } = t
+  const experiments = experimentsIn(t)
   const { registry } = run
   const scenario = useRun(run, (state) => state.scenario)
   const loss = useLiveValue(run, lossAtCursor)

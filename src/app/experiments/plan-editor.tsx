@@ -1,5 +1,6 @@
 /** The experiment form on the page: which plan it holds, and the button that opens it. */
 import { type ReactNode, useMemo, useState } from 'react'
+import { experimentsIn } from '../../locales/experiments.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -58,7 +59,9 @@ export function ChangeExperiment({ text, registry, start, children }: Props) {
  */
 export function NewExperiment({ cluster, start }: PlanFormProps) {
   const { forms } = usePage()
-  const { experiments, measure } = useMessages()
+  const t = useMessages()
+  const { measure } = t
+  const experiments = experimentsIn(t)
   const typed = useStore(forms, ({ draft }) => (draft?.origin === null ? draft.plan : null))
   const [kept] = useState(typed)
   const original = useMemo(() => kept ?? defaultPlanDraft(cluster), [kept, cluster])

@@ -1,11 +1,12 @@
 /** The ready-made questions of the Experiments page. Each is a plan that is small enough to run in seconds. */
 import { planText } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
+import { type ExperimentTexts, experimentsIn } from '../../locales/experiments.ts'
 import type { Messages } from '../../locales/index.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 
 export interface Question {
-  readonly name: keyof Messages['experiments']['questions']
+  readonly name: keyof ExperimentTexts['questions']
   /** The plan's JSON. */
   readonly text: string
   /** The outcome that answers the question. */
@@ -104,5 +105,5 @@ export function answerOf({ name }: Question, rows: readonly Row[], t: Messages):
     return { first, last: points.at(-1) ?? first }
   })
   const [line] = lines
-  return line ? t.experiments.questions[name].answer(line, (index) => lines[index] ?? line) : ''
+  return line ? experimentsIn(t).questions[name].answer(line, (index) => lines[index] ?? line) : ''
 }
