@@ -1,10 +1,10 @@
 /** What a gain may cost, and a run's traffic as an experiment counts it. */
-import { sum } from 'd3'
+import { range, sum } from 'd3'
 import { formedTickOf } from '../../session/commands/new-cluster.ts'
 import type { Run } from '../../session/session.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
-import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
+import { countSentOfKind } from '../../sim/trace/queries/sent-messages.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 
 /** Messages and bytes are per node and second. A rumour's traffic ends with it, so `rumours` is a total per node. */
@@ -45,6 +45,6 @@ export function trafficBefore(run: Run, tick: number): Traffic {
 function rumoursPerNode({ trace, frame, protocol }: Run): number | null {
   const rounds = Math.floor(frame.tick / trace.ticksPerRound)
   if (rounds === 0 || !trace.holds(0)) return null
-  const sent = messagesSentBetween(trace, 0, rounds - 1)
-  return sent.filter(({ kind }) => protocol.messageKinds[kind]?.name === 'rumour').length / frame.nodes
+  const kind = protocol.messageKinds.findIndex(({ name }) => name === 'rumour')
+  return sum(range(rounds), (round) => countSentOfKind(trace, round, kind)) / frame.nodes
 }

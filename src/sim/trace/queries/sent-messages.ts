@@ -22,6 +22,23 @@ export function isFlooded(trace: Trace, round: number): boolean {
   return sentCounts(trace).of(round) > FLOOD_MESSAGES
 }
 
+/** Counts the messages of one kind that were sent in a round. Unlike the messages, the counts stay cached for every round. */
+export function countSentOfKind(trace: Trace, round: number, kind: number): number {
+  return kindCounts(trace).of(round)[kind] ?? 0
+}
+
+const kindCounts = perTrace((trace) => createRoundIndex(trace, countByKind))
+
+function countByKind(words: Uint32Array): readonly number[] {
+  const counts: number[] = []
+  readEvents(words, {
+    send(_tick, _from, _seq, _to, _due, kind) {
+      counts[kind] = (counts[kind] ?? 0) + 1
+    },
+  })
+  return counts
+}
+
 const sentCounts = perTrace((trace) => createRoundIndex(trace, countSent))
 
 function countSent(words: Uint32Array): number {
