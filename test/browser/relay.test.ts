@@ -1,3 +1,4 @@
+import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 test('a size that is too large for relay opens with gossip, and says why', async ({ page }) => {
@@ -44,4 +45,15 @@ test('on a phone, a selected node’s name heads its panel once', async ({ page 
   const label = () =>
     page.locator('.node-panel > .actions').evaluate((row) => getComputedStyle(row, '::before').content)
   await expect.poll(label).toBe('none')
+})
+
+test('a presented large cluster also leads back to the graph', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 300 })
+  await showView(page, 'spread')
+  await page.keyboard.press('p')
+  const back = page.getByRole('button', { name: 'Show the graph' })
+  await back.click()
+  await expect(page.locator('#view-graph')).not.toHaveAttribute('inert')
+  await expect(back).toHaveCount(0)
 })

@@ -158,7 +158,7 @@ export const enRace = ({ number, plural }: Format) => {
       lastTimestamp: 'A timeout counts from the last timestamp, which is older than the crash.',
       olderNews:
         'Loss does not help. The last news of the crashed node is just older, so its timeout ends earlier.',
-      acquainted: 'SWIM starts with all members known, so no joins are counted.',
+      acquainted: 'SWIM starts with all members known, so its joins are not counted.',
       joins: 'This traffic may include the joins.',
       mayNeverForget: 'Nothing guarantees that every view drops a crashed node.',
       paused: 'A paused node cannot get the update until it resumes.',

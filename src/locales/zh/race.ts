@@ -133,7 +133,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     detection: (name, node, note) => `${quoted(name)}检测 ${nodeName(node)}：${note}。`,
     lastTimestamp: '超时从最后一个时间戳算起，它早于宕机。',
     olderNews: '丢包并无好处：只是宕机节点的最后一条消息更旧，超时因此提前到期。',
-    acquainted: 'SWIM 启动时已知全部成员，因此不计加入集群的流量。',
+    acquainted: 'SWIM 启动时已知全部成员，因此不计它加入集群的流量。',
     joins: '这里的流量可能包含加入集群的消息。',
     mayNeverForget: '并不保证每个视图最终都会移除宕机节点。',
     paused: '暂停的节点恢复之后才能得到更新。',

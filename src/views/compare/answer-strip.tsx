@@ -1,4 +1,5 @@
 /** A comparison's question, answer and button, above its pictures. It stands in for the side panel, as in a presentation. */
+import { compact } from '../../model/figures/figure.ts'
 import { readRace } from '../../model/race/race.ts'
 import { tableOf } from '../../model/race/table.ts'
 import type { Comparison } from '../../session/comparison/comparison.ts'
@@ -10,7 +11,7 @@ import { stopComparing } from './compare-button.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
 import { describeQuestion } from './question.ts'
 import { AnswerSentences, FigureTable, RaceButton, readAnswer } from './race-answer.tsx'
-import { notesOnSetup } from './race-notes.ts'
+import { noteOnJoins, notesOnSetup } from './race-notes.ts'
 import { type Pairing, useBothRuns } from './use-comparison.ts'
 
 interface Props extends RunProps {
@@ -28,7 +29,7 @@ export function AnswerStrip({ run, otherRun, comparison, pairing }: Props) {
       race,
       answer,
       rows: tableOf(race, answer, runs, t).main,
-      notes: notesOnSetup(runs[0], pairing, comparison, t),
+      notes: compact([...notesOnSetup(runs[0], pairing, comparison, t), noteOnJoins(race, answer, t)]),
     }
   })
   const { race = null, answer, rows = [], notes = [] } = shown ?? {}

@@ -20,23 +20,27 @@ import type { Pairing } from './use-comparison.ts'
 export function raceNotes(
   run: Run,
   race: Race,
-  { charts }: Answer,
+  answer: Answer,
   pairing: Pairing,
   difference: Difference,
   t: Messages,
 ): string[] {
   const { notes } = t.race
   const { subject, results } = race
-  const showsRate = charts.some(({ figure }) => figure === 'messages' || figure === 'bytes')
   const isWaiting = subject?.goal === 'spread' && !isOver(results[0].progress)
   const timesMs = mapBoth(results, ({ progress }) => progress?.ms ?? null)
   return compact([
     ...notesOnSetup(run, pairing, difference, t),
     subject?.goal === 'detect' && reasonForDetection(pairing, timesMs, run.registry, t),
-    showsRate && results.some(({ hasJoins }) => hasJoins) && notes.joins,
+    noteOnJoins(race, answer, t),
     subject?.goal === 'forget' && notes.mayNeverForget,
     isWaiting && run.frame.frozen.includes(1) && notes.paused,
   ])
+}
+
+export function noteOnJoins({ results }: Race, { charts }: Answer, t: Messages): string | null {
+  const showsRate = charts.some(({ figure }) => figure === 'messages' || figure === 'bytes')
+  return showsRate && results.some(({ hasJoins }) => hasJoins) ? t.race.notes.joins : null
 }
 
 /** What a fair reading of the race depends on. These notes do not change as it plays. */

@@ -118,8 +118,7 @@ export function StageHead({ run }: SessionProps) {
         <PresenterTools run={simulation}>
           {!comparing &&
             !isLesson &&
-            has.hasTrace &&
-            (view === DEFAULT_VIEW.name ? compareButton : graphButton)}
+            (view === DEFAULT_VIEW.name ? has.hasTrace && compareButton : graphButton)}
         </PresenterTools>
       )}
       <div className="stage-tools">
