@@ -83,7 +83,7 @@ export interface UndoStep {
   readonly change: ScheduleChange | null
   /** Whether the step changed a setting in place, so that undoing it keeps the view too. */
   readonly isRerun?: true
-  /** Set if the step started a race, which also moved the cursor and chose the topic: the run, and the fault in it. */
+  /** Set if the step started a race, and so moved the cursor and chose the topic. It holds what the race set up. */
   readonly raced?: { readonly scenario: Scenario; readonly fault: Action | null }
   /** Whether the step opened another protocol or size, and left the faults behind. */
   readonly isSwitch?: boolean

@@ -1,5 +1,5 @@
 /** Turns a comparison of two runs into an experiment that asks the same question of many. */
-import { readPlan } from '../../experiments/sweep/plan.ts'
+import { readPlan, unsuitedWarnings } from '../../experiments/sweep/plan.ts'
 import type { Subject } from '../../model/race/progress.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
@@ -72,10 +72,8 @@ export function comparisonPlan(
   const wanted = [...new Set([here, there].map(settingsKey))].join()
   const plan = candidates.find((candidate) => {
     const read = readPlan(candidate, registry)
-    if (!read.ok) return false
-    const { cells, measure } = read.value
-    const applies = cells.every(({ scenario }) => measure.appliesTo(scenarioDeclaration(scenario, registry)))
-    return applies && cells.map(({ scenario }) => settingsKey(scenario)).join() === wanted
+    if (!read.ok || unsuitedWarnings(read.value, registry).length > 0) return false
+    return read.value.cells.map(({ scenario }) => settingsKey(scenario)).join() === wanted
   })
   return plan ? { plan, outcome: figure.outcome } : null
 }

@@ -18,7 +18,7 @@ import { compact } from '../../model/figures/figure.ts'
 import { type Answer, type Bar, type BarChart, describeWin, priceChart } from '../../model/race/answer.ts'
 import type { Costs, Price } from '../../model/race/costs.ts'
 import { describePrice, weighPrice } from '../../model/race/price.ts'
-import { type Both, mapBoth, type Side } from '../../model/race/race.ts'
+import { type Both, mapBoth, otherSide, type Side } from '../../model/race/race.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { PROTOCOL } from '../../views/compare/describe-change.ts'
 import { describeWorkings } from '../../views/compare/how-it-works.ts'
@@ -173,16 +173,17 @@ function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages
   const times = mapBoth(SIDES, (side) => timesOf(results, outcome, side))
   const verdict = judgePairs(...times)
   const finished = mapBoth(times, (runs) => runs.filter((ms) => typeof ms === 'number'))
-  // The gap is that of the figures as they are shown.
+  // The means are rounded first, so that the gap is the difference of the figures on the bars.
   const { stepMs, describe } = timeFormatOf(raced, t)
   const meansMs = mapBoth(finished, (runs) =>
     runs.length > 0 ? stepMs * Math.round(Number(mean(runs)) / stepMs) : null,
   )
 
   const slower = higherSideOf(verdict)
-  const faster = slower === null ? null : ((1 - slower) as Side)
+  const faster = slower === null ? null : otherSide(slower)
   const areAllFinished = finished.every(({ length }) => length === verdict.pairs)
-  const gapMs = faster !== null && areAllFinished ? Number(meansMs[1 - faster]) - Number(meansMs[faster]) : 0
+  const gapMs =
+    faster !== null && areAllFinished ? Number(meansMs[otherSide(faster)]) - Number(meansMs[faster]) : 0
   const isOtherProtocol = scenarios[0].protocol !== scenarios[1].protocol
   const sentenceOf = (): string => {
     if (verdict.kind === 'too-few-runs') return text.tooFew(MIN_PAIRS)

@@ -1,12 +1,11 @@
 /** Recognises the experiment of a race. Like a race's question, it follows from how the two sides differ. */
-import { CLUSTER, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { CLUSTER, type SweepPlan, unsuitedWarnings } from '../../experiments/sweep/plan.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Both } from '../../model/race/race.ts'
 import { differenceOf, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
-import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { questionOf } from '../../views/compare/question.ts'
 import { shortNames } from '../../views/compare/short-names.ts'
 import type { Pairing } from '../../views/compare/use-comparison.ts'
@@ -22,16 +21,14 @@ const GOALS: Readonly<Record<string, RacedPlan['goal']>> = {
   telling: 'spread',
 }
 
-/** Returns null unless the plan has two cells that differ in one setting, and measures what two runs race for. */
+/** Returns null unless the plan measures what two runs race for, in two cells that differ in one setting or with one seed. */
 export function racedPlanOf(plan: SweepPlan, registry: Registry, t: Messages): RacedPlan | null {
   const goal = GOALS[plan.measure.name]
   const [first, second, third] = plan.cells
-  if (!plan.cells.every(({ scenario }) => plan.measure.appliesTo(scenarioDeclaration(scenario, registry))))
-    return null
-  if (goal && first && !second && plan.across.name === 'seed')
-    return chancePlanOf(first.scenario, goal, registry, t)
+  if (!goal || !first || unsuitedWarnings(plan, registry).length > 0) return null
+  if (!second && plan.across.name === 'seed') return chancePlanOf(first.scenario, goal, registry, t)
   // A plan that puts its setting on the horizontal axis was designed for another question.
-  if (!goal || !first || !second || third || !['nodes', CLUSTER].includes(plan.across.name)) return null
+  if (!second || third || !['nodes', CLUSTER].includes(plan.across.name)) return null
   const scenarios: Both<Scenario> = [first.scenario, second.scenario]
   const [here, there] = scenarios
   const { changes } = differenceOf({ ...here, actions: [] }, { ...there, actions: [] }, registry)

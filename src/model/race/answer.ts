@@ -8,7 +8,7 @@ import { isOver, type Subject } from './progress.ts'
 import { type Both, mapBoth, type Race, type Side } from './race.ts'
 
 export interface Answer {
-  /** Who is faster; null until the race has begun. */
+  /** Who is faster, or how the race stands. Null until the update has been written. */
   readonly gain: string | null
   /** What that costs; null until it is known. */
   readonly price: string | null

@@ -2,6 +2,7 @@
 import { isOriginalSystem } from '../../session/original-system.ts'
 import type { Run } from '../../session/session.ts'
 import { perObject } from '../../sim/core/per-object.ts'
+import type { MessageEntry } from '../../sim/core/records/round-details.ts'
 import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { type Act, actsOf } from '../../sim/trace/queries/acts.ts'
 import { dueAt, type InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
@@ -59,9 +60,7 @@ export function learnedFrom(run: Run, flight: InFlightMessage): readonly number[
 export function newsInFlight(
   { frame: { nodes, stamps }, shownTick }: Run,
   flights: readonly InFlightMessage[],
-  contentOf: (
-    flight: InFlightMessage,
-  ) => readonly { readonly member: number; readonly stamp: number }[] | null,
+  contentOf: (flight: InFlightMessage) => readonly MessageEntry[] | null,
 ): ReadonlyMap<InFlightMessage, readonly number[]> {
   const newest = stamps.slice()
   const news = new Map<InFlightMessage, number[]>()

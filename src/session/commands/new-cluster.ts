@@ -51,7 +51,7 @@ export function settingsFor(
     // The cluster is too large for relay. Given the smaller one's settings, `withSettings` turns that into gossip.
     return stored?.params.spread === 'gossip' ? stored : left
   }
-  // An earlier release stored the original system as timestamps once its timeout had moved. That is no way out of it.
+  // An earlier release may have stored the original system as the settings of timestamps. Using them would reopen it.
   return stored && isOriginalSystem({ ...cluster, params: stored.params }) ? undefined : stored
 }
 

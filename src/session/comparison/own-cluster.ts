@@ -4,7 +4,7 @@ import type { UndoStep } from '../branches.ts'
 import type { RunState } from '../state.ts'
 import { comparisonScenario, indexOfAction } from './comparison.ts'
 
-/** Returns the step that started the latest race, unless another run has been opened since. Another size is no other run. */
+/** Returns the step that started the latest race, unless a link or a file has replaced the run since. */
 export function latestRaceStep(history: readonly UndoStep[]): UndoStep | undefined {
   const step = history.findLast(({ raced, cleared, isSwitch }) => raced || (cleared && !isSwitch))
   return step?.raced && step
@@ -15,7 +15,7 @@ export function hasSwitchedSince(step: UndoStep, history: readonly UndoStep[]): 
   return history.slice(history.indexOf(step)).some(({ isSwitch }) => isSwitch)
 }
 
-/** What the user has done since the question stays, except to restart the node that it killed. */
+/** The user's later changes stay. Only a restart of the node that the question killed goes with that kill. */
 export function ownClusterOf(
   { wantedScenario: now, history }: Pick<RunState, 'wantedScenario' | 'history'>,
   registry: Registry,

@@ -62,7 +62,8 @@ export function createRaceCommands(parts: CommandContext, { undo }: History): Ra
     if (step === history.at(-1)) return undo()
     const scenario = ownClusterOf(store.get(), registry)
     const isSameRun = !hasSwitchedSince(step, history)
-    // Back where the question was asked, the next one starts the same race. A later fault of the user's must not be missed.
+    // Rewind to where the question was asked, so that the next race is the same as if it were the first.
+    // If the user has added a fault since, stay at the cursor, or the race would begin before that fault.
     const place =
       isSameRun && scenario.actions.length <= step.scenario.actions.length ? { tick: step.cursorTick } : {}
     cursor.store.set({ playing: false })

@@ -1,6 +1,7 @@
 /**
  * Decides which happenings are steps, and which of them are shown together. Steps follow the topic: a member that is
- * in trouble, a fault of the network, a probe that the user chose, or what is new among relayed lists. Without any of these, everything is a step.
+ * in trouble, a fault of the network, a probe that the user chose, or what is new among relayed lists. Without any of
+ * these, everything is a step.
  */
 import { isSuspectedOrFailed, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'

@@ -94,7 +94,7 @@ export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
   parameters: PARAMETERS,
   mainParameter(params, nodes) {
     const range = gossipTimeout(params, nodes)
-    // The original system relays, and its 5 s must not be the end of the slider.
+    // The original system relays, and needs room above its 5 s, which are 20 rounds.
     return params.spread === 'relay' ? { ...range, maximum: Math.max(range.maximum, 40 * range.step) } : range
   },
   holds: MEMBER_LIST,

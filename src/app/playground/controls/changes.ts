@@ -1,6 +1,6 @@
 /** What the controls beside the picture do to a scenario. */
 
-import { isOriginalSystem, ORIGINAL_ENTRY, ORIGINAL_SYSTEM } from '../../../session/original-system.ts'
+import { ORIGINAL_ENTRY, ORIGINAL_SYSTEM, withLinkedChanges } from '../../../session/original-system.ts'
 import { paramsForProtocol } from '../../../session/rerun/other-protocol.ts'
 import { defaultScenario } from '../../../session/session.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
@@ -10,11 +10,13 @@ import { type RawScenario, withValue } from '../../../sim/core/scenario-variatio
 /** Sets a parameter. Those that are at their defaults go on following the others. The result is not validated. */
 export function withSetting(base: Scenario, name: string, value: number, registry: Registry): RawScenario {
   const own = withoutDefaults(base, registry) as RawScenario & { readonly params: Params }
-  const changed = withValue(own, name, value)
-  // A T_cleanup that the user has set stays, but may not be shorter than T_fail. In the original system, it is T_fail.
+  const changed = withLinkedChanges({ name, value }, base).reduce<RawScenario>(
+    (raw, change) => withValue(raw, change.name, change.value),
+    own,
+  )
+  // A T_cleanup that the user has set stays, but may not be shorter than T_fail.
   const isOvertaken = name === 'tFailMs' && Number(own.params.tCleanupMs) < value
-  const isLinked = name === 'tFailMs' && isOriginalSystem(base)
-  return isOvertaken || isLinked ? withValue(changed, 'tCleanupMs', value) : changed
+  return isOvertaken ? withValue(changed, 'tCleanupMs', value) : changed
 }
 
 /**
