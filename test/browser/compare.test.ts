@@ -184,8 +184,8 @@ test('a presentation has the question and its answer above the pictures, which s
 
 test('a presented race admits joins in its traffic', async ({ page }) => {
   await openPage(page)
-  await call(page, 'act', { kind: 'kill', node: 4, at: 30 })
   await call(page, 'twin', { params: { fanout: 2 } })
+  await call(page, 'act', { kind: 'kill', node: 4, at: 30 })
   await page.keyboard.press('p')
   await call(page, 'step', 6)
   await expect(page.locator('.strip-notes')).toHaveText('This traffic may include the joins.')
