@@ -29,7 +29,7 @@ const LESSON_FILE = 'src/app/thumbnails/lesson-thumbnails.json'
 const EXPERIMENT_FILE = 'src/app/thumbnails/experiment-thumbnails.json'
 
 /** @type {{ LESSONS: LessonEntry[], QUESTIONS: { name: string, text: string }[] }} */
-const { LESSONS, QUESTIONS } = await import(
+export const { LESSONS, QUESTIONS } = await import(
   pathToFileURL(await bundle('thumbnails', 'scripts/docs/pictures/thumbnail-sources.ts')).href
 )
 
