@@ -22,6 +22,11 @@ export function lossOption(
 
 function readLoss(text: string, loss: NumberParameter, context: Context): number {
   const percent = fractionInPercent(text) ?? parseValue(loss, text)
+  // Such a fraction is an unusually heavy loss, and a plan reads the same number as a percentage.
+  if (parseDecimal(text, { minimum: 0.5, maximum: 1 }) !== null)
+    context.stderr(
+      `note: --loss ${text} means ${percent}%. A number below 1 is a fraction, unless it ends in %.\n`,
+    )
   const read = readValue({ ...loss, name: '--loss' }, percent)
   if (read.ok) return Number(read.value)
   // Up to release 1.8.0, a plain fraction was rounded to a whole percentage. Those command lines must still run.

@@ -6,13 +6,14 @@ const mistake = (loss: string) => cli(['mistake', '--nodes', '2', '--tfail-round
 
 test.each([
   ['0', 0],
-  ['1', 1],
-  ['1.0', 1],
+  ['1%', 1],
+  ['1.01', 1.01],
+  ['1.5', 1.5],
   ['10%', 10],
   ['2.5', 2.5],
   ['0.1', 10],
-  ['0.5', 50],
-  ['.5', 50],
+  ['0.4999', 49.99],
+  ['50', 50],
   ['0.5%', 0.5],
   ['0,5 %', 0.5],
   ['5‰', 0.5],
@@ -30,6 +31,29 @@ test.each([
   expect({ loss: JSON.parse(stdout).loss, stderr }).toEqual({ loss, stderr: '' })
 })
 
+const noteOn = (text: string, loss: number) =>
+  `note: --loss ${text} means ${loss}%. A number below 1 is a fraction, unless it ends in %.`
+
+test.each([
+  ['0.5', 50],
+  ['.5', 50],
+  ['0,75', 75],
+  ['5e-1', 50],
+  ['0.99', 99],
+  ['1', 1],
+  ['1.0', 1],
+])('--loss %s is %d percent, and says so', async (text, loss) => {
+  const { stdout, stderr } = await mistake(text)
+  expect({ loss: JSON.parse(stdout).loss, stderr }).toEqual({ loss, stderr: noteOn(text, loss) })
+})
+
+test.each(['stale --nodes 3 --rounds 5', 'detect --nodes 3 --trials 1 --quiet-rounds 5', 'advise'])(
+  '%s gives the same note, even if the loss is too heavy for it',
+  async (line) => {
+    expect((await cli(`${line} --loss 0.9`)).stderr).toContain(noteOn('0.9', 90))
+  },
+)
+
 test.each([
   ['0.12341', 12.34, 'is 12.341%, but the smallest step is 0.01%. Using 12.34%.'],
   ['0.00001', 0, 'is 0.001%, but the smallest step is 0.01%. Using 0%.'],
@@ -37,7 +61,8 @@ test.each([
 ])('--loss %s, which 1.8.0 rounded, runs with %d percent and a warning', async (text, loss, warning) => {
   const { stdout, stderr } = await mistake(text)
   expect(JSON.parse(stdout).loss).toBe(loss)
-  expect(stderr).toBe(`warning: --loss ${text} ${warning}`)
+  const note = Number(text) >= 0.5 ? [noteOn(text, 99.4)] : []
+  expect(stderr.split('\n')).toEqual([...note, `warning: --loss ${text} ${warning}`])
 })
 
 test.each([
