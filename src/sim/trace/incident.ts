@@ -64,7 +64,7 @@ export type LoggedSignal = (typeof LOGGED_SIGNALS)[number]
 export const LOGGED_DETAILS = [
   /** The accusation was that the subject is dead, not only suspect. */
   'declared-dead',
-  /** The line may only repeat an earlier change, as a new Consul leader does. */
+  /** The line may only repeat an earlier change, as a new Consul leader does. Such a start shows no restart. */
   'restated',
   /** The packet came from the observer's own host. */
   'loopback',

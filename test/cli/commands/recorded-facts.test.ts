@@ -46,6 +46,79 @@ test.each([
   expect(outages).toMatchObject([{ member: 'x', ending }])
 })
 
+test('peers that restart together, long after the writer did, both restarted', async () => {
+  const endings = async (edit?) =>
+    (await read('cassandra-two-restarts', edit)).outages.map(({ ending }) => ending)
+  const banner = (time) =>
+    `INFO  [main] 2025-06-11 ${time},000 StorageService.java:790 - Cassandra version: 4.1.5\n`
+  const withoutBanner = (text) => text.replace(banner('07:00:00'), '')
+  expect(await endings()).toEqual(['restarted', 'restarted'])
+  expect((await read('cassandra-two-restarts')).text).not.toContain('No cause was recognised')
+  expect(await endings((text) => withoutBanner(text) + banner('18:00:00'))).toEqual([
+    'restarted',
+    'restarted',
+  ])
+
+  const doubted = ['came-back', 'came-back']
+  expect(await endings(withoutBanner), 'a filter may hide the writer’s start').toEqual(doubted)
+  const justStarted = (text) => text.replace(/^.*14:07:30,000/m, (line) => banner('14:07:00') + line)
+  expect(await endings(justStarted)).toEqual(doubted)
+})
+
+test('a log that begins with reports of several restarts may have lost its writer’s start', async () => {
+  const { outages } = await reportOf([
+    gossiper('10:04:00', 'InetAddress /x is now DOWN'),
+    ...[restarted('x'), restarted('y')],
+    gossiper('18:00:00', 'Cassandra version: 4.1'),
+  ])
+  expect(outages).toMatchObject([{ member: 'x', ending: 'came-back' }])
+})
+
+test.each([
+  ['as it was logged', (text) => text, '10.0.0.12'],
+  ['without a host name', (text) => text.replaceAll('alder', ''), '10.0.0.12'],
+  ['with a port', (text) => text.replaceAll('0.12 ', '0.12:7000 '), '10.0.0.12:7000'],
+  ['with an earlier report of the pause', (text) => text.replace('49,272', '48,300'), '10.0.0.12'],
+])('gossip that is switched off and on is one planned outage, %s', async (_, edit, member) => {
+  const { outages, facts, findings, text } = await read('cassandra-gossip-off', edit)
+  expect(outages).toMatchObject([{ member, isPlanned: true, ending: 'came-back', durationMs: 640_539 }])
+  expect(text).toContain('1 member in the lines used')
+  expect(text).toContain('10 min 41 s')
+  expect(JSON.stringify([facts, findings])).not.toMatch(/"kind":"pause|paused/)
+})
+
+test('a peer’s report is no restart if the member only switched its gossip on', async () => {
+  const peer = ['InetAddress /10.0.0.12 is now DOWN', 'Node /10.0.0.12 has restarted, now UP']
+    .map((message, at) => `INFO  2024-05-06 ${['09:10:08', '09:20:49'][at]},300 - ${message}\n`)
+    .join('')
+  const withPeer = await read('cassandra-gossip-off', (text) => `alder:\n${text}birch:\n${peer}`)
+  expect(withPeer.rows).toEqual(['10.0.0.12 came-back'])
+  expect((await read('cassandra-gossip-off', () => peer)).rows).toEqual(['10.0.0.12 restarted'])
+})
+
+test('each time that gossip is switched off is an outage, which ends only if it is switched on', async () => {
+  const again = (text) => text + text.split('\n').slice(0, 3).join('\n').replaceAll(' 09:', ' 11:')
+  expect((await read('cassandra-gossip-off', again)).rows).toEqual(['10.0.0.12 came-back', '10.0.0.12 left'])
+})
+
+test.each([
+  ['later', [gossiper('10:00:05', 'Node /x state jump to shutdown')]],
+  [
+    'at the same time',
+    ['x', 'y'].map((node) => gossiper('10:00:00', `Node /${node} state jump to shutdown`)),
+  ],
+  [
+    'and is marked down',
+    [
+      gossiper('10:00:00', 'InetAddress /x is now DOWN'),
+      gossiper('10:00:00', 'Node /x state jump to shutdown'),
+    ],
+  ],
+])('a writer that shuts down is not taken for a peer that does so %s', async (_, lines) => {
+  const { outages } = await reportOf([gossiper('10:00:00', 'Announcing shutdown'), ...lines])
+  expect(outages.map(({ member }) => member)).toEqual(expect.arrayContaining(['db1', 'x']))
+})
+
 test('a refuted death is no restart', async () => {
   const { rows, text } = await read('false-restart')
   expect(rows.join()).toContain('app7')

@@ -45,6 +45,7 @@ export const memberOf = ({ subject, observer }: Indexed): number => subject ?? o
 export function indexEvents({ system, events }: Incident): Indexed[] {
   const { family } = LOG_SYSTEMS[system]
   const startedMs = new Map<number, number>()
+  const resumedMs = new Map<number | null, number>()
   return events.map(({ timeMs, kind, observer, subject, accuser, durationMs, detail, process }, event) => {
     const isOwn = (subject ?? observer) === observer
     if (isOwn && kind === 'stopped') startedMs.set(observer, Infinity)
@@ -53,7 +54,10 @@ export function indexEvents({ system, events }: Incident): Indexed[] {
     // reports, but the incident files of 1.0.0 lack that mark, so the observer's logged start counts too.
     const isStartingUp =
       family === 'cassandra' && timeMs - (startedMs.get(observer) ?? -Infinity) <= EPISODE_GAP_MS
-    const isOnlyUp = kind === 'started' && (detail === 'restated' || (isStartingUp && !isOwn))
+    // Peers also report a restart when a node only switches its gossip on again.
+    if (isOwn && kind === 'started' && detail === 'restated') resumedMs.set(observer, timeMs)
+    const hasResumed = timeMs - (resumedMs.get(subject) ?? -Infinity) <= TOGETHER_MS
+    const isOnlyUp = kind === 'started' && (detail === 'restated' || ((isStartingUp || hasResumed) && !isOwn))
     const by = kind === 'accused' ? (accuser ?? observer) : observer
     return {
       event,

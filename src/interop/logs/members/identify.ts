@@ -147,6 +147,7 @@ export function inferWriters(
       ...(observer === null ? namesInFileName(id) : [id]),
       ...[...new Set(own.map(({ writerAliases }) => writerAliases))].flatMap((set) => [...(set ?? [])]),
       ...new Set(disputedNames(own)),
+      ...new Set(stoppedNames(own)),
     ]
     const member = only(
       aliases
@@ -179,6 +180,16 @@ function disputedNames(own: readonly LogEvent[]): string[] {
     const before = own[index - 1]
     const follows = kind === 'conflict' && before?.kind === 'conflict' && timeMs - before.timeMs <= 1000
     return follows && writerIs === 'subject' ? (before.subject ?? []) : []
+  })
+}
+
+/** Finds the writer's name in a shutdown: Cassandra announces its own, and then logs it by name, as it would a peer's. */
+function stoppedNames(own: readonly LogEvent[]): string[] {
+  let announcedMs = -Infinity
+  return own.flatMap(({ kind, writerIs, subject, timeMs }) => {
+    if (kind !== 'stopped') return []
+    if (writerIs === 'subject') announcedMs = timeMs
+    return timeMs - announcedMs <= 1000 ? (subject ?? []) : []
   })
 }
 

@@ -1,6 +1,6 @@
 /**
- * Cassandra's "local pause" is the time since the node last judged a peer, so a node that had no peer reports one too.
- * If the process logged during that time, it was not paused.
+ * Cassandra's "local pause" is the time since the node last judged a peer, so a node that had no peer reports one too, as
+ * does one whose gossip was switched off. If the process logged during that time, it was not paused.
  */
 
 import { firstBetween, groupBy } from '../../../sim/core/lists.ts'
@@ -29,11 +29,19 @@ export function withoutFalsePauses(file: DatedFile): DatedFile {
     .flatMap((one) => (one.time ? { writer: writerOf(one), timeMs: one.time.ms } : []))
     .sort((a, b) => a.timeMs - b.timeMs)
   const byWriter = groupBy(signsOfLife, ({ writer }) => writer)
+  const gossipStarts = groupBy(
+    file.records.filter(({ kind, detail }) => kind === 'started' && detail === 'restated'),
+    writerOf,
+  )
   const contradicted = new Set(
     reports.filter((report) => {
       const endMs = report.time?.ms ?? 0
       const startMs = endMs - (report.durationMs ?? 0)
-      return firstBetween(byWriter.get(writerOf(report)), startMs + START_SLACK_MS, endMs - END_SLACK_MS - 1)
+      const writer = writerOf(report)
+      return (
+        firstBetween(byWriter.get(writer), startMs + START_SLACK_MS, endMs - END_SLACK_MS - 1) ||
+        gossipStarts.get(writer)?.some(({ time }) => time && time.ms > startMs && time.ms <= endMs)
+      )
     }),
   )
   return {

@@ -8,6 +8,8 @@ import { EPISODE_GAP_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
 import type { LogRecord } from './parse.ts'
 
 const isAboutPeer = ({ kind, writerIs }: LogRecord): boolean => kind === 'started' && writerIs === undefined
+const isStartUpLine = ({ kind, writerIs, detail }: LogRecord): boolean =>
+  kind === 'banner' || (kind === 'started' && writerIs !== undefined && detail !== 'restated')
 
 /** Marks a report as `restated` if its writer may have been starting. `records` are one file's, oldest first. */
 export function withPeerStartsInDoubt(records: readonly LogRecord[]): LogRecord[] {
@@ -16,6 +18,10 @@ export function withPeerStartsInDoubt(records: readonly LogRecord[]): LogRecord[
   for (const own of groupBy(ofCassandra, ({ label, section }) => label ?? section).values()) {
     // After a shutdown this is Infinity, because the next report then comes from a new process.
     let startedMs = -Infinity
+    // A log that has start-up lines can only hide a start from before its first line.
+    const hiddenUntilMs = own.some(isStartUpLine)
+      ? (own.find(({ time }) => time)?.time?.ms ?? 0) + EPISODE_GAP_MS
+      : Infinity
     const reports = own.filter(isAboutPeer)
     const nextReports = new Map(reports.map((report, index) => [report, reports[index + 1]]))
     for (const [index, record] of own.entries()) {
@@ -29,7 +35,7 @@ export function withPeerStartsInDoubt(records: readonly LogRecord[]): LogRecord[
       const next = nextReports.get(record)
       const isOneOfSeveral =
         next?.subject !== subject && (next?.time?.ms ?? Infinity) - time.ms <= PROBE_LAG_MS
-      if (startedMs === Infinity || isOneOfSeveral) startedMs = time.ms
+      if (startedMs === Infinity || (isOneOfSeveral && time.ms <= hiddenUntilMs)) startedMs = time.ms
       if (time.ms - startedMs <= EPISODE_GAP_MS) doubted.add(record)
     }
   }

@@ -183,6 +183,8 @@ const CASSANDRA: readonly Row[] = [
   ['Not marking nodes down due to local pause of {ns}', 'paused'],
   ['Gossip stage has \\d{1,12} pending tasks', 'overloaded'],
   ['Announcing shutdown', 'stopped', ON_WRITER],
+  // `nodetool enablegossip` brings the writer back without a restart.
+  ['Starting gossip by operator request', 'started', { ...ON_WRITER, detail: 'restated' }],
   ['Announcing that I have left the ring', 'stopped', ON_WRITER],
   ['Removing tokens \\[[-\\d, ]{0,9000}\\] for {subject}{end}', 'left'],
   ['Cassandra version: ', 'banner'],
