@@ -1,6 +1,6 @@
 /** The progress bar and controls of an experiment. */
 import { type ReactNode, useState } from 'react'
-import { missingOutcomes } from '../../experiments/sweep/block.ts'
+import { haveOwnSeeds, missingOutcomes } from '../../experiments/sweep/block.ts'
 import { experimentsIn } from '../../locales/experiments.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -115,20 +115,20 @@ export function OlderResultsNotice({ progress }: Props) {
           {measure.complete}
         </button>
       ) : (
-        <RunAgain runs={done} />
+        <RunAgain runs={done} reason={haveOwnSeeds(plan, found) ? measure.olderRules : measure.sameTrials} />
       )}
     </p>
   )
 }
 
-/** Asks first, because this version cannot reproduce the runs of an earlier rules edition. */
-function RunAgain({ runs }: { readonly runs: number }) {
+/** Asks first, because this version cannot reproduce the runs. */
+function RunAgain({ runs, reason }: { readonly runs: number; readonly reason: string }) {
   const measurement = measurementOf(usePage())
   const { measure } = useMessages()
   const [isAsking, setAsking] = useState(false)
   return (
     <>
-      <span aria-live="polite">{isAsking ? measure.replaces(runs) : measure.olderRules}</span>{' '}
+      <span aria-live="polite">{isAsking ? measure.replaces(runs) : reason}</span>{' '}
       <button type="button" onClick={() => setAsking(!isAsking)}>
         {isAsking ? measure.keep : measure.rerun}
       </button>{' '}

@@ -10,7 +10,13 @@ import {
   type TrialCollector,
   type TrialResult,
 } from '../../experiments/sweep/batches.ts'
-import { areCurrent, type BlockResult, blocksInCell } from '../../experiments/sweep/block.ts'
+import {
+  areCurrent,
+  areRepeatable,
+  type BlockResult,
+  blocksInCell,
+  haveOwnSeeds,
+} from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import {
   formatBlockLine,
@@ -21,7 +27,6 @@ import {
 import { editionOf } from '../../experiments/sweep/table.ts'
 import { readTabValue, writeTabValue } from '../../session/storage/storage.ts'
 import { createStore, type Watched } from '../../session/store.ts'
-import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
 import type { Page } from '../page.ts'
@@ -82,9 +87,9 @@ export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): 
   return trials * cells.length
 }
 
-/** Results of two rules editions must not be mixed. */
-export function canResume({ found }: MeasurementProgress): boolean {
-  return editionOf(found) === RULES_EDITION
+/** Results must not be mixed with trials that were run differently. */
+export function canResume({ plan, found }: MeasurementProgress): boolean {
+  return areRepeatable(plan, found)
 }
 
 export function measurementOf(page: Page): Measurement {
@@ -99,12 +104,12 @@ function createMeasurement({ route }: Page): Measurement {
   let isScheduled = false
   let isGuarded = true
   let saving: ReturnType<typeof setInterval> | undefined
-  /** The rules edition of the results, which is an earlier one if they were stored by an earlier version. */
-  let rules = RULES_EDITION
+  /** How the results were measured. The collector would label those of an earlier version as this one's. */
+  let origin: Partial<Pick<BlockResult, 'rules' | 'seed'>> = {}
   let cached: readonly Pick<MeasurementProgress, 'text' | 'found'>[] = []
 
   const foundIn = (collector: TrialCollector): BlockResult[] =>
-    collector.found().map((block) => ({ ...block, rules }))
+    collector.found().map((block) => ({ ...block, ...origin }))
   const change = (part: Partial<MeasurementProgress>): void => {
     const { progress } = store.get()
     if (progress) store.set({ progress: { ...progress, ...part } })
@@ -154,7 +159,7 @@ function createMeasurement({ route }: Page): Measurement {
     const { progress } = store.get()
     if (progress && gathered)
       cached = [{ text: progress.text, found: foundIn(gathered) }, ...cached].slice(0, MAX_CACHED)
-    rules = editionOf(found)
+    origin = { rules: editionOf(found), ...(!haveOwnSeeds(plan, found) && { seed: undefined }) }
     isGuarded = true
     gathered = createTrialCollector(plan, found)
     timeLeft = createTimeLeft()

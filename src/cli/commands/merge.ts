@@ -1,6 +1,6 @@
 /** The `merge` command: combines a sweep's results files and prints its table. */
 import { Command } from 'commander'
-import { missingOutcomes, variesSeed } from '../../experiments/sweep/block.ts'
+import { haveOwnSeeds, missingOutcomes, withoutMixedSeeds } from '../../experiments/sweep/block.ts'
 import { unsuitedWarnings } from '../../experiments/sweep/plan.ts'
 import type { Results } from '../../experiments/sweep/results.ts'
 import { asCsv, asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
@@ -26,7 +26,7 @@ export function mergeCommand(context: Context): Command {
       for (const path of paths) files.push(await loadFile(path, ['results'], context))
       const { plan, text } = files[0] as Results
       let rules: number | undefined
-      const found = files.flatMap((results, at) => {
+      const all = files.flatMap((results, at) => {
         const path = paths[at]
         rules ??= results.found[0]?.rules
         const other = results.found.find((block) => block.rules !== rules)
@@ -38,11 +38,20 @@ export function mergeCommand(context: Context): Command {
           throw new CliError(`${path} and ${paths[0]} hold the results of different plans.`)
         return results.found
       })
+      const found = withoutMixedSeeds(plan, all)
+      if (found.length < all.length)
+        context.stderr(
+          'Some results are from an earlier version, in which every seed had the same trials. They are left out, so run their sweep again.\n',
+        )
       const rows = sweepTable(plan, found)
       const edition = editionOf(found)
       if (rows.ok && edition !== RULES_EDITION)
         context.stderr(
           `${paths[0]} was measured under rules edition ${edition}. This is edition ${RULES_EDITION}, which may give other results.\n`,
+        )
+      if (rows.ok && !haveOwnSeeds(plan, found))
+        context.stderr(
+          'These results are from an earlier version, in which every seed had the same trials. Run the sweep again to vary the seed.\n',
         )
       const missing = missingOutcomes(plan, found).join(' and ')
       if (rows.ok && missing)
@@ -57,12 +66,9 @@ export function mergeCommand(context: Context): Command {
       if (code === 'other-rules')
         throw new CliError(`The results for ${values.value} belong to another plan.`)
       const fault = code === 'missing' ? 'are missing' : 'appear twice'
-      const advice = ['Pass the file of every shard exactly once.']
-      if (code === 'missing' && variesSeed(plan))
-        advice.push(
-          'If the files are from 1.8.0 or earlier, which did not vary the seed, run the sweep again.',
-        )
-      throw new CliError(`The results for ${values.name} ${fault}. ${advice.join(' ')}`)
+      throw new CliError(
+        `The results for ${values.name} ${fault}. Pass the file of every shard exactly once.`,
+      )
     })
 }
 

@@ -2,7 +2,8 @@
 import { appendFileSync, copyFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
-import { areCurrent, type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
+import { areCurrent, type BlockResult, blocksOf, haveOwnSeeds } from '../../experiments/sweep/block.ts'
+import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { formatBlockLine, formatPlanLine, type Results } from '../../experiments/sweep/results.ts'
 import { asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { type ContentOf, readFile } from '../../formats/reader.ts'
@@ -10,7 +11,7 @@ import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { LARGE_CLUSTER_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_INTERRUPTED, reasonOf, unwrap } from '../errors.ts'
-import { loadFile } from '../input.ts'
+import { loadFile, readInput } from '../input.ts'
 import { countOption } from '../options.ts'
 import { examples } from '../output.ts'
 import { runBlocks } from '../pool.ts'
@@ -100,23 +101,36 @@ async function savedResults(
     const results = await loadFile(path, ['results'], context)
     if (!isOfPlan(results, file))
       throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
-    // This version cannot measure them again, and the sweep is about to overwrite the file.
-    const other = results.found.find(({ rules }) => rules !== RULES_EDITION)
-    if (other) {
-      const copy = `${path}.edition-${other.rules}`
-      writing(copy, () => copyFileSync(path, copy))
-      context.stderr(`${path} has results of rules edition ${other.rules}. They are kept in ${copy}.\n`)
-    } else if (!areCurrent(file.plan, results.found)) {
-      const copy = `${path}.older`
-      writing(copy, () => copyFileSync(path, copy))
-      context.stderr(
-        `${path} has trials that lack the newer outcomes. They are kept in ${copy}, and measured again.\n`,
-      )
+    // The sweep is about to overwrite the file.
+    if (!areCurrent(file.plan, results.found)) {
+      const { suffix, reason } = outdatedIn(file.plan, results.found)
+      const copy = keepCopy(path, suffix)
+      context.stderr(`${path} has ${reason}. They are kept in ${copy}, and measured again.\n`)
     }
     for (const found of results.found)
       if (areCurrent(file.plan, [found])) blocks.set(`${found.cell}/${found.block}`, found)
   }
   return [...blocks.values()]
+}
+
+/** Says why a sweep cannot add to some results, and how the name of their copy ends. */
+function outdatedIn(plan: SweepPlan, found: readonly BlockResult[]): { suffix: string; reason: string } {
+  const other = found.find(({ rules }) => rules !== RULES_EDITION)
+  if (other) return { suffix: `edition-${other.rules}`, reason: `results of rules edition ${other.rules}` }
+  const reason = haveOwnSeeds(plan, found)
+    ? 'trials that lack the newer outcomes'
+    : 'results in which every seed had the same trials'
+  return { suffix: 'older', reason }
+}
+
+/** Returns the copy's path, which is numbered if other results have that name. A resumed sweep finds its own copy. */
+function keepCopy(path: string, suffix: string): string {
+  for (let number = 1; ; number++) {
+    const copy = `${path}.${suffix}${number > 1 ? `.${number}` : ''}`
+    if (!existsSync(copy)) writing(copy, () => copyFileSync(path, copy))
+    else if (!readInput(copy).equals(readInput(path))) continue
+    return copy
+  }
 }
 
 /** An earlier version may have read the same plan with other defaults and presets, so both editions count. */

@@ -57,12 +57,23 @@ export function valuesByTrial(
 }
 
 /** Returns the seed from which a cell's trials are drawn. A `seed` axis replaces the plan's. */
-export function seedOf(plan: SweepPlan, cell: number): number {
+function seedOf(plan: SweepPlan, cell: number): number {
   return variesSeed(plan) ? (plan.cells[cell]?.scenario.seed ?? plan.seed) : plan.seed
 }
 
-export function variesSeed({ across, lines }: SweepPlan): boolean {
+function variesSeed({ across, lines }: SweepPlan): boolean {
   return across.name === 'seed' || lines?.name === 'seed'
+}
+
+/** Whether each block was drawn from its cell's seed. Releases up to 1.8.0 ignored a seed axis, and used the plan's. */
+export function haveOwnSeeds(plan: SweepPlan, found: readonly BlockResult[]): boolean {
+  return found.every(({ seed = plan.seed, cell }) => seed === seedOf(plan, cell))
+}
+
+/** Blocks that ignored a seed axis can make a table of their own, but cannot share one with blocks that followed it. */
+export function withoutMixedSeeds(plan: SweepPlan, found: readonly BlockResult[]): readonly BlockResult[] {
+  const isVaried = found.some(({ seed }) => seed !== undefined)
+  return isVaried ? found.filter((block) => haveOwnSeeds(plan, [block])) : found
 }
 
 /** Returns the outcomes that an earlier version did not measure for some of the results. */
@@ -80,7 +91,12 @@ export function measuredOutcomes(plan: SweepPlan, found: readonly BlockResult[])
 
 /** Whether this version would measure the same results, so that it can add to them. */
 export function areCurrent(plan: SweepPlan, found: readonly BlockResult[]): boolean {
-  return found.every(({ rules }) => rules === RULES_EDITION) && missingOutcomes(plan, found).length === 0
+  return areRepeatable(plan, found) && missingOutcomes(plan, found).length === 0
+}
+
+/** Whether this version would run the same trials. */
+export function areRepeatable(plan: SweepPlan, found: readonly BlockResult[]): boolean {
+  return found.every(({ rules }) => rules === RULES_EDITION) && haveOwnSeeds(plan, found)
 }
 
 /** Returns the number of blocks per cell. */

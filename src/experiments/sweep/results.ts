@@ -2,7 +2,7 @@
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { isRecord, type Registry, readEdition, type Scenario } from '../../sim/core/scenario.ts'
-import { type BlockResult, blocksInCell, seedOf, TRIALS_PER_BLOCK } from './block.ts'
+import { type BlockResult, blocksInCell, TRIALS_PER_BLOCK } from './block.ts'
 import { MAX_TOTAL_TRIALS, planKey, planText, readPlan, type SweepPlan } from './plan.ts'
 
 export interface Results {
@@ -56,8 +56,7 @@ export function readResults(text: string, registry: Registry): Result<Results> {
     if (one?.ok === false && at === lines.length - 1) break
     if (!one?.ok || !isFound(one.value) || one.value.cell >= cells || one.value.block >= blocks)
       return err('not-a-block', { line: at + 2 })
-    // Releases up to 1.8.0 ignored a seed axis, so their blocks may hold the trials of another seed.
-    if ((one.value.seed ?? plan.value.seed) === seedOf(plan.value, one.value.cell)) found.push(one.value)
+    found.push(one.value)
   }
   const { key } = plan.value
   const editions = new Set(found.map((one) => one.rules).filter((edition) => edition < RULES_EDITION))

@@ -102,6 +102,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     pause: 'Pause',
     olderRules:
       'These results were measured before some rules were corrected. Run the experiment again to measure the same settings under the current rules.',
+    sameTrials:
+      'These results are from an earlier version, in which every seed had the same runs. Run the experiment again to vary the seed.',
     renamed: (before: string, now: string): string => `Its ${before} is now called ${now}. `,
     lacks: (renamed: readonly string[], outcomes: string): string =>
       `These runs are from an earlier version. ${renamed.join('')}They do not have this version’s count of ${outcomes} yet.`,

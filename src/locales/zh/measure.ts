@@ -94,6 +94,8 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     start: '开始测量',
     pause: '暂停',
     olderRules: '这些结果是在部分规则修正之前测得的。重新运行实验，即可按现行规则测量相同的设置。',
+    sameTrials:
+      '这些结果来自较早的版本，当时每个随机种子的运行都相同。重新运行实验，即可使用不同的随机种子。',
     renamed: (before, now) => `当时的${before}现已改名为${now}。`,
     lacks: (renamed, outcomes) =>
       `这些运行来自较早的版本。${renamed.join('')}它们还没有按新方法统计的${outcomes}。`,

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -218,16 +218,65 @@ test('merge names the file that has another plan or another rules edition', asyn
   )
 })
 
-test('merge says to run a sweep again whose release did not vary the seed', async () => {
+/** Release 1.8.0 wrote these results, and gave the seeds 1, 2 and 3 the trials of the plan's seed. */
+const OLD_SEEDS = readFileSync(join(root, 'test/published/stored/results-seed-axis.jsonl'), 'utf8')
+const OLD_PLAN = JSON.parse(OLD_SEEDS.split('\n')[0])
+const meansOf = (table: string) =>
+  JSON.parse(table).figures.flatMap(({ outcome, mean }) => (outcome === 'allDetected' ? mean : []))
+
+test.each(['plan.jsonl', 'plan.jsonl.part'])('sweep keeps a %s that did not vary the seed', async (name) => {
+  writeFileSync(path('plan.json'), JSON.stringify(OLD_PLAN))
+  writeFileSync(path(name), OLD_SEEDS)
+  const { code, stdout, stderr } = await sweep([path('plan.json')])
+  expect(code).toBe(0)
+  expect(stderr).toContain(`every seed had the same trials. They are kept in ${path(name)}.older,`)
+  expect(read(`${name}.older`)).toBe(OLD_SEEDS)
+  expect(new Set(meansOf(stdout)).size).toBe(3)
+
+  expect(await alone(), 'its own results need no copy').toBe(stdout)
+  expect(await merge([path('plan.jsonl')])).toEqual({ code: 0, stdout, stderr: '' })
+  expect(readdirSync(folder).sort()).toEqual(['plan.json', 'plan.jsonl', `${name}.older`])
+})
+
+test.each([
+  ['older', OLD_SEEDS],
+  ['edition-6', OLD_SEEDS.replaceAll('"rules":7', '"rules":6')],
+])('a copy ending in .%s is neither overwritten nor made twice', async (suffix, results) => {
+  writeFileSync(path('plan.json'), results.split('\n')[0])
+  writeFileSync(path(`plan.jsonl.${suffix}`), 'other results')
+  for (const _ of ['copies', 'finds the copy']) {
+    writeFileSync(path('plan.jsonl'), results)
+    expect((await sweep([path('plan.json')])).stderr).toContain(`kept in ${path('plan.jsonl')}.${suffix}.2,`)
+  }
+  expect([read(`plan.jsonl.${suffix}`), read(`plan.jsonl.${suffix}.2`)]).toEqual(['other results', results])
+  expect(readdirSync(folder)).toHaveLength(4)
+})
+
+test('merge prints results that did not vary the seed, with a warning', async () => {
+  writeFileSync(path('old.jsonl'), OLD_SEEDS)
+  const { code, stdout, stderr } = await merge([path('old.jsonl')])
+  expect(code).toBe(0)
+  expect(stderr).toContain('every seed had the same trials. Run the sweep again')
+  const [first, ...others] = meansOf(stdout)
+  expect(others).toEqual([first, first])
+})
+
+test('results that varied the seed never share a table with results that did not', async () => {
   const plan = {
-    measure: 'calm',
-    trials: 1,
-    scenario: { nodes: 2 },
-    across: { name: 'seed', values: [1, 2] },
+    ...OLD_PLAN,
+    across: { name: 'nodes', values: [3] },
+    lines: { name: 'seed', values: [5, 6] },
   }
   writeFileSync(path('plan.json'), JSON.stringify(plan))
-  await alone()
-  writeFileSync(path('old.jsonl'), read('plan.jsonl').replaceAll(/"seed":\d+,(?="cell")/g, ''))
-  expect((await merge([path('plan.jsonl')])).stderr).toBe('')
-  expect((await merge([path('old.jsonl')])).stderr).toMatch(/are missing\..*run the sweep again\.$/)
+  const [first, second] = [
+    (await sweep([path('plan.json'), '--shard', '1/2'])).stdout,
+    (await sweep([path('plan.json'), '--shard', '2/2'])).stdout,
+  ]
+  writeFileSync(path('old.jsonl'), readFileSync(second, 'utf8').replace(/"seed":6,(?="cell")/, ''))
+  expect(await merge([first, path('old.jsonl')])).toMatchObject({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringMatching(/same trials\. They are left out.*\n.*are missing/),
+  })
+  expect((await merge([first, second, path('old.jsonl')])).stdout).toBe(await alone())
 })

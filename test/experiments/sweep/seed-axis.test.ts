@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { areCurrent } from '../../../src/experiments/sweep/block.ts'
 import { formatBlockLine, formatPlanLine, readResults } from '../../../src/experiments/sweep/results.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { sweep } from '../../support/sweep.ts'
@@ -15,10 +16,13 @@ test('each seed of an axis has the trials of the plan with that seed', () => {
 })
 
 test('stored blocks count only if they were drawn from their cell’s seed', () => {
-  const { found } = sweep(PLAN)
-  const reread = (blocks: typeof found) =>
-    readResults(formatPlanLine(JSON.stringify(PLAN)) + blocks.map(formatBlockLine).join(''), LOCAL_REGISTRY)
-  expect(reread(found)).toMatchObject({ value: { found } })
-  const identical = found.map(({ cell }) => ({ ...found[0], cell }))
-  expect(reread(identical)).toMatchObject({ value: { found: [found[0]] } })
+  const { plan, found } = sweep(PLAN)
+  const current = (blocks: typeof found) => {
+    const text = formatPlanLine(JSON.stringify(PLAN)) + blocks.map(formatBlockLine).join('')
+    const read = readResults(text, LOCAL_REGISTRY).value.found
+    expect(read, 'none is lost in reading').toEqual(blocks)
+    return read.filter((block) => areCurrent(plan, [block]))
+  }
+  expect(current(found)).toEqual(found)
+  expect(current(found.map(({ cell }) => ({ ...found[0], cell })))).toEqual([found[0]])
 })

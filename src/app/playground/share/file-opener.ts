@@ -1,5 +1,5 @@
 /** Opens a file of any kind where it belongs: a run, a script or logs in the playground, a lesson, or an experiment. */
-import { blocksInCell, TRIALS_PER_BLOCK } from '../../../experiments/sweep/block.ts'
+import { blocksInCell, TRIALS_PER_BLOCK, withoutMixedSeeds } from '../../../experiments/sweep/block.ts'
 import { editionOf } from '../../../experiments/sweep/table.ts'
 import { decodeText } from '../../../formats/encoding.ts'
 import {
@@ -114,7 +114,9 @@ function openExperiment(page: Page, content: ContentOf<'plan' | 'results'>): Res
   const target = planRoute(text)
   if (String(target.fragment).length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
   const all = content.kind === 'results' ? content.found : []
-  const found = all.filter((block) => block.rules === editionOf(all) && block.plan === plan.key)
+  const found = withoutMixedSeeds(plan, all).filter(
+    (block) => block.rules === editionOf(all) && block.plan === plan.key,
+  )
   if (content.kind === 'results') measurementOf(page).open(text, plan, found)
   page.route.navigate(target)
   return found.length < all.length ? err('foreign-results') : ok(null)

@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs'
+import { afterEach, expect, test, vi } from 'vitest'
+import { inProject } from '../../../scripts/project.mjs'
+import { OlderResultsNotice } from '../../../src/app/experiments/experiment-progress.tsx'
+import { canResume, measurementOf } from '../../../src/app/experiments/measurement.ts'
+import { haveOwnSeeds } from '../../../src/experiments/sweep/block.ts'
+import { readResults } from '../../../src/experiments/sweep/results.ts'
+import { en } from '../../../src/locales/en.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { openLocalRun } from '../../support/open-run.ts'
+import { openPage } from '../../support/page.ts'
+import { markupOf } from '../../support/page-text/render.tsx'
+import { scenarioOf } from '../../support/play.ts'
+import { sweep } from '../../support/sweep.ts'
+
+const stored = readFileSync(inProject('test/published/stored/results-seed-axis.jsonl'), 'utf8')
+const { text, plan, found } = readResults(stored, LOCAL_REGISTRY).value
+
+afterEach(() => vi.unstubAllGlobals())
+
+test('the page shows results that did not vary the seed, says so, and adds nothing to them', () => {
+  vi.stubGlobal('addEventListener', () => {})
+  const page = openPage(openLocalRun(scenarioOf({ nodes: 3 })))
+  const open = (blocks: typeof found) => {
+    measurementOf(page).open(text, plan, blocks)
+    const { progress } = measurementOf(page).get()
+    const notice = markupOf(<OlderResultsNotice progress={progress} />, en, page)
+    return {
+      ...progress,
+      notice,
+      canResume: canResume(progress),
+      isVaried: haveOwnSeeds(plan, progress.found),
+    }
+  }
+  expect(open(found)).toMatchObject({
+    state: 'done',
+    found,
+    notice: expect.stringContaining(en.measure.sameTrials),
+    canResume: false,
+    isVaried: false,
+  })
+  expect(open(sweep(JSON.parse(text)).found)).toMatchObject({ notice: '', canResume: true, isVaried: true })
+})
