@@ -2,7 +2,7 @@
 import type { Belief } from '../sim/core/members/belief.ts'
 import type { LogLine } from '../sim/trace/incident.ts'
 import type { IconName } from '../ui/icon.tsx'
-import type { TimelineMark } from './timeline-marks.ts'
+import type { TimelineMark } from './event-marks.ts'
 
 export interface Events {
   /**

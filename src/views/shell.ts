@@ -1,6 +1,6 @@
 /** What the page offers its views: one command to open things, and the state that views share with the shell. */
 import { createContext, useContext } from 'react'
-import type { TimelineMark } from '../model/timeline-marks.ts'
+import type { TimelineMark } from '../model/event-marks.ts'
 import type { GestureKey } from '../session/rerun/commands.ts'
 import type { Store } from '../session/store.ts'
 import type { MainParameter } from '../sim/core/parameters/main-parameter.ts'

@@ -5,8 +5,8 @@ import { beliefName, SUSPECT } from '../../sim/core/members/belief.ts'
 import { type EventGroup, groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
 import type { IconName } from '../../ui/icon.tsx'
+import { isSuspicion } from '../event-marks.ts'
 import type { EventFilter, EventSign } from '../events.ts'
-import { isSuspicion } from '../timeline-marks.ts'
 import { faultIcon } from './fault-icon.ts'
 
 type EventCategory = keyof Messages['eventLog']['kinds']

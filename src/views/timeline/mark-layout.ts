@@ -1,5 +1,5 @@
 /** Places the timeline's marks so that they do not overlap. */
-import { FALSE_POSITIVE_RANK, type TimelineMark } from '../../model/timeline-marks.ts'
+import { FALSE_POSITIVE_RANK, type TimelineMark } from '../../model/event-marks.ts'
 
 export interface PlacedMark extends TimelineMark {
   readonly x: number

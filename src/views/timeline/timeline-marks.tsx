@@ -1,9 +1,9 @@
 /** The event marks above the timeline, and the goal of a challenge. */
 import { memo, useContext, useMemo } from 'react'
 import { lookOf } from '../../model/belief-look.ts'
+import type { TimelineMark } from '../../model/event-marks.ts'
 import type { Events, StrokeKind } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
-import type { TimelineMark } from '../../model/timeline-marks.ts'
 import type { TrackProps } from '../../model/track.ts'
 import { useLiveValue, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'

@@ -1,6 +1,7 @@
 /** Extracts the page's text at a moment, and derives the expected text from the witness. */
 
 import type { Messages } from '../../../src/locales/index.ts'
+import { timelineMarks } from '../../../src/model/event-marks.ts'
 import { lastAcked } from '../../../src/model/presenters/last-acked.ts'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
 import { presenterFor } from '../../../src/model/presenters/registry.ts'
@@ -14,7 +15,6 @@ import {
 import { beliefsShown } from '../../../src/model/simulated/beliefs.ts'
 import { describeSpread } from '../../../src/model/simulated/describe-spread.ts'
 import { describedEvents } from '../../../src/model/simulated/seen-events.ts'
-import { timelineMarks } from '../../../src/model/timeline-marks.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { beliefName } from '../../../src/sim/core/members/belief.ts'

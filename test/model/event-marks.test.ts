@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
-import { type TimelineMark, timelineMarks } from '../../src/model/timeline-marks.ts'
+import { type TimelineMark, timelineMarks } from '../../src/model/event-marks.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
 import { layoutMarks, type MarkConstraints, type PlacedMark } from '../../src/views/timeline/mark-layout.ts'
 import { CASES } from '../support/cases.ts'
