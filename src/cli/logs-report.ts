@@ -1,7 +1,7 @@
 /** What the `logs` command prints, as text and as JSON. */
 import { createDescriber, type Describer, describeInversion, type Note } from '../interop/logs/describe.ts'
 import type { Diagnosis } from '../interop/logs/findings/findings.ts'
-import { longestFew, longestOf, type Row, tableOf } from '../interop/logs/findings/outage-table.ts'
+import { longestFew, longestOf, type Row, tableOf } from '../interop/logs/findings/outage-rows.ts'
 import {
   type Occasion,
   occasionOf,

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
-import { tableOf } from '../../../src/interop/logs/findings/outage-table.ts'
+import { tableOf } from '../../../src/interop/logs/findings/outage-rows.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { CASES, TIMEOUT_MS } from '../../support/cases.ts'
 import { logsOf } from './support.ts'

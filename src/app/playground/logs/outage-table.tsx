@@ -1,7 +1,7 @@
 /** The table of outages. A row moves the replay to its outage, or opens if it has several. */
 import { useMemo, useState } from 'react'
 import type { Describer } from '../../../interop/logs/describe.ts'
-import { type Row, tableOf } from '../../../interop/logs/findings/outage-table.ts'
+import { type Row, tableOf } from '../../../interop/logs/findings/outage-rows.ts'
 import type { Outage } from '../../../interop/logs/findings/outages.ts'
 import { occasionOf } from '../../../interop/logs/findings/quotes.ts'
 import { hypothesisFor } from '../../../interop/logs/scenario.ts'

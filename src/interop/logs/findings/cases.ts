@@ -18,7 +18,7 @@ import {
   TOGETHER_MS,
 } from './accusations.ts'
 import type { Finding } from './finding.ts'
-import { endOf } from './outage-table.ts'
+import { endOf } from './outage-rows.ts'
 import type { Outage } from './outages.ts'
 
 /** The fault is put on the accused member only with this many independent accusers. Fewer could be cut off themselves. */

@@ -13,7 +13,7 @@ import {
 } from './accusations.ts'
 import { type Case, type Evidence, explaining, MIN_WITNESSES, membersOf } from './cases.ts'
 import type { Cause, Finding } from './finding.ts'
-import { endOf } from './outage-table.ts'
+import { endOf } from './outage-rows.ts'
 import { lengthOf } from './outages.ts'
 
 /** Failures further apart than this count as flapping only if they recur at a regular interval. */

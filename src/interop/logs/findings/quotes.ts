@@ -7,7 +7,7 @@ import { groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LogLine } from '../../../sim/trace/incident.ts'
 import { type OtherLine, secondsIn } from '../parsing/other-lines.ts'
 import { completeTime } from '../time/time.ts'
-import { longestOf, type Row } from './outage-table.ts'
+import { longestOf, type Row } from './outage-rows.ts'
 
 export interface Quote extends LogLine {
   /** How many lines it stands for, itself included. */

@@ -5,7 +5,7 @@ import { EPISODE_GAP_MS, PROBE_LAG_MS } from './accusations.ts'
 import { type Case, type Evidence, explaining, MIN_WITNESSES, membersOf } from './cases.ts'
 import type { Finding } from './finding.ts'
 import { causesOfGroup } from './member-finding.ts'
-import { endOf, rowsOf } from './outage-table.ts'
+import { endOf, rowsOf } from './outage-rows.ts'
 import { lengthOf } from './outages.ts'
 
 /**

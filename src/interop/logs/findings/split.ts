@@ -6,7 +6,7 @@ import { LOG_SYSTEMS } from '../parsing/systems.ts'
 import { type Accusation, EPISODE_GAP_MS } from './accusations.ts'
 import { type Case, type Evidence, explaining } from './cases.ts'
 import type { Finding } from './finding.ts'
-import { longestOf } from './outage-table.ts'
+import { longestOf } from './outage-rows.ts'
 import { hasKnownLength } from './outages.ts'
 
 interface Sides {
