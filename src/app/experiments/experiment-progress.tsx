@@ -9,7 +9,7 @@ import { formOf } from './form-state.ts'
 import { formRoute } from './links.ts'
 import { canResume, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
 import { planDraftOf } from './plan-draft.ts'
-import { questionOf } from './questions.ts'
+import { findReadyMadeQuestion } from './questions.ts'
 
 interface Props {
   readonly progress: MeasurementProgress
@@ -54,7 +54,7 @@ export function ExperimentProgress({ progress }: Props) {
         {isRunning || state === 'done' ? measure.pause : measure.goOn}
       </button>
       {/* A ready-made question takes seconds. */}
-      {!questionOf(text) && (
+      {!findReadyMadeQuestion(text) && (
         <>
           <button type="button" disabled={!isRunning} onClick={measurement.cancel}>
             {measure.cancel}

@@ -28,7 +28,7 @@ import {
 import { formRoute, planRoute } from './links.ts'
 import { fitsPage, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
 import { ChangeExperiment, NewExperiment } from './plan-editor.tsx'
-import { QUESTIONS, type Question, questionOf } from './questions.ts'
+import { findReadyMadeQuestion, QUESTIONS, type Question } from './questions.ts'
 import { racedPlanOf } from './raced-plan.ts'
 import type { PlanFormProps } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
@@ -54,7 +54,7 @@ export function ExperimentsPage({ run }: RunProps) {
   const { linked, error } = useMemo(() => readLinkedPlan(fragment, registry), [fragment, registry])
   const latest = useStore(measurement, (state) => state.progress)
   const progress = linked && latest?.text === linked.text ? latest : null
-  const question = useMemo(() => linked && questionOf(linked.text), [linked])
+  const question = useMemo(() => linked && findReadyMadeQuestion(linked.text), [linked])
   useEffect(() => {
     measurement.restore(registry)
     if (!linked) return
@@ -82,7 +82,7 @@ function QuestionList({ latest, error }: QuestionListProps) {
   const t = useMessages()
   const { pages, measure, timeout, logs, errors } = t
   const experiments = experimentsIn(t)
-  const isListed = latest !== null && questionOf(latest.text) !== undefined
+  const isListed = latest !== null && findReadyMadeQuestion(latest.text) !== undefined
   return (
     <ContentPage heading={pages.experiments}>
       <p className="hint">{experiments.lead}</p>

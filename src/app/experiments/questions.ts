@@ -89,13 +89,13 @@ export const FORMER_QUESTIONS: readonly Question[] = [
 ]
 
 /** Returns the ready-made question that has this plan, whichever edition the plan names. */
-export function questionOf(text: string, questions = QUESTIONS): Question | undefined {
+export function findReadyMadeQuestion(text: string, questions = QUESTIONS): Question | undefined {
   const current = planText({ ...JSON.parse(text), rules: RULES_EDITION })
   return questions.find((one) => one.text === current)
 }
 
 /** States a question's answer, from the rows of its outcome. */
-export function answerOf({ name }: Question, rows: readonly Row[], t: Messages): string {
+export function readyMadeAnswer({ name }: Question, rows: readonly Row[], t: Messages): string {
   const lines = [...new Set(rows.map(({ line }) => line))].map((line) => {
     // The same values as the chart: the median of a time and the mean of anything else.
     const points = rows

@@ -17,7 +17,7 @@ import { describeUnsuited } from './describe-unsuited.ts'
 import { Answer, ExperimentProgress, OlderResultsNotice, type ResultsProps } from './experiment-progress.tsx'
 import { LabelledSelect } from './form-fields.tsx'
 import { runRoute, trialUrl } from './links.ts'
-import { answerOf, FORMER_QUESTIONS, type Question, questionOf } from './questions.ts'
+import { FORMER_QUESTIONS, findReadyMadeQuestion, type Question, readyMadeAnswer } from './questions.ts'
 import { racedAnswerOf } from './raced-answer.ts'
 import { RacedDetails } from './raced-details.tsx'
 import type { RacedPlan } from './raced-plan.ts'
@@ -92,7 +92,7 @@ function Findings({
   const [wantsDots, setShowsDots] = useState<boolean | null>(null)
   const showsDots = wantsDots ?? showsDistributions(plan)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const first = wanted ?? questionOf(progress.text, FORMER_QUESTIONS)?.outcome
+  const first = wanted ?? findReadyMadeQuestion(progress.text, FORMER_QUESTIONS)?.outcome
   const outcome = outcomes.find((name) => name === first) ?? defaultOutcome(outcomes)
   const rows = useMemo(() => rowsOf({ plan, found }, outcome), [plan, found, outcome])
   const dots = useMemo(() => trialDotsOf(plan, found, rows), [plan, found, rows])
@@ -113,7 +113,7 @@ function Findings({
   const summary = useMemo(() => {
     if (state !== 'done') return []
     if (racedAnswer) return [[racedAnswer.gain, racedAnswer.price].filter(Boolean).join(t.steps.space)]
-    const answer = question?.outcome === outcome ? answerOf(question, rows, t) : undefined
+    const answer = question?.outcome === outcome ? readyMadeAnswer(question, rows, t) : undefined
     return summarizeResults({ plan, found, outcome, centre }, t, answer)
   }, [state, question, racedAnswer, plan, found, outcome, rows, centre, t])
   const accused = useMemo(() => wrongEntriesWhereAccused({ plan, found, outcome }), [plan, found, outcome])

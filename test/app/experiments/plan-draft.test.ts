@@ -31,7 +31,7 @@ import {
   withCluster,
   withProtocol,
 } from '../../../src/app/experiments/plan-draft.ts'
-import { FORMER_QUESTIONS, QUESTIONS, questionOf } from '../../../src/app/experiments/questions.ts'
+import { FORMER_QUESTIONS, findReadyMadeQuestion, QUESTIONS } from '../../../src/app/experiments/questions.ts'
 import { SweepForm } from '../../../src/app/experiments/sweep-form.tsx'
 import { MEASURES } from '../../../src/experiments/sweep/measures.ts'
 import { planText, readPlan, unsuitedWarnings } from '../../../src/experiments/sweep/plan.ts'
@@ -204,7 +204,7 @@ test('a cluster with another protocol is renamed, and the other cluster stays', 
 })
 
 test.each(QUESTIONS)('the $name question loses its answer with its plan', ({ text }) => {
-  expect(questionOf(planText(planOfDraft({ ...planDraftOf(text), trials: 100 })))).toBeUndefined()
+  expect(findReadyMadeQuestion(planText(planOfDraft({ ...planDraftOf(text), trials: 100 })))).toBeUndefined()
 })
 
 const SPREAD: PlanDraft = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { answerOf, QUESTIONS, type Question } from '../../../src/app/experiments/questions.ts'
+import { QUESTIONS, type Question, readyMadeAnswer } from '../../../src/app/experiments/questions.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
@@ -48,7 +48,7 @@ slowTest.each(QUESTIONS)(
     const means = rows.map(({ mean }) => mean ?? Number.NaN)
     expect(CLAIMS[question.name](means), means.join(' ')).toBe(true)
     for (const t of [en, zh]) {
-      const answer = answerOf(question, rows, t)
+      const answer = readyMadeAnswer(question, rows, t)
       expect(answer).toContain(String(plan.across.values.at(-1)))
       expect(answer).not.toMatch(/NaN|undefined/)
     }
