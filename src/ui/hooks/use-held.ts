@@ -1,8 +1,8 @@
-import { useRef } from 'react'
+import { useState } from 'react'
 
-/** Returns the value or, while it is null, the last one that was not. */
-export function useHeld<Value>(value: Value | null): Value | null {
-  const held = useRef(value)
-  if (value !== null) held.current = value
-  return held.current
+/** Returns the text or, while it is null, the last one that was not. */
+export function useHeld(text: string | null): string | null {
+  const [held, setHeld] = useState(text)
+  if (text !== null && text !== held) setHeld(text)
+  return text ?? held
 }
