@@ -2,7 +2,7 @@
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
-/** One line, for a full card, a shrunk one and a small one. With two texts, the shrunk card takes the first. */
+/** One line, for a full card, a shrunk one and a short one. With two texts, the shrunk card takes the first. */
 export type Wording = readonly string[]
 
 const wording = (...texts: string[]): Wording => texts

@@ -17,6 +17,16 @@ export interface Sentence extends Pick<Stance, 'belief' | 'left'> {
   readonly isAccused: boolean
 }
 
+/** A shrunk card is a full one that is drawn below its own size. */
+export type CardSize = 'full' | 'shrunk' | 'short'
+
+/** Returns the text for a card of that size. */
+export function textFor(wording: Wording, size: CardSize): string {
+  const [full = '', ...shorter] = wording
+  const [short = full, shrunk = full] = shorter.toReversed()
+  return { full, shrunk, short }[size]
+}
+
 export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: number, t: Messages): Sentence {
   const { focus } = cluster
   // A card is about the focus member, even in a partition.

@@ -1,7 +1,7 @@
 /** Draws the card that stands in for a node's table. Lengths are in pixels at scale 1. */
 import type { Wording } from '../../../locales/en/sentences.ts'
 import { paleLookOf } from '../../../model/belief-look.ts'
-import type { Sentence } from '../../../model/cards/sentence.ts'
+import { type CardSize, type Sentence, textFor } from '../../../model/cards/sentence.ts'
 import type { TableParts } from '../../../model/lists/member-lists.ts'
 import { isSuspectedOrFailed } from '../../../sim/core/members/belief.ts'
 import type { Size } from '../../../ui/draw/geometry.ts'
@@ -18,16 +18,20 @@ export const SHORT_CARD: CardFormat = { width: 66, height: 32, textSize: 11 }
 
 const BAR_HEIGHT = 3
 
+/** All cards in a picture are equally brief. A card that is drawn smaller cannot shrink its text as much. */
+function sizeOf(card: CardFormat, pen: Pen): CardSize {
+  if (card === SHORT_CARD) return 'short'
+  return pen.scale < 1 ? 'shrunk' : 'full'
+}
+
 /** Draws the belief, its evidence below it, and a bar for its timer. */
 export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isShaded: boolean): void {
   const { belief, left, claim, evidence } = sentence
   const { width, height, textSize } = card
   const maxWidth = 0.97 * width
-  // All cards in a picture are equally brief. A card that is drawn smaller cannot shrink its text as much.
-  const sentenceIndex = pen.scale < 1 ? -2 : 0
+  const size = sizeOf(card, pen)
   const write = (wording: Wording, y: number, style: Partial<TextStyle>): void => {
-    const text = wording.at(card === SHORT_CARD ? -1 : sentenceIndex) ?? wording[0] ?? ''
-    pen.text(text, width / 2, y, { size: textSize, anchor: 'middle', maxWidth, ...style })
+    pen.text(textFor(wording, size), width / 2, y, { size: textSize, anchor: 'middle', maxWidth, ...style })
   }
   const lineHeight = (height - BAR_HEIGHT) / 2
   const claimHeight = evidence.length > 0 ? lineHeight + 0.5 : height
