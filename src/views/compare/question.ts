@@ -9,13 +9,12 @@ import { type Difference, unsharedActions } from '../../session/comparison/compa
 import { subtractActions } from '../../session/equality.ts'
 import { withoutLinkedChanges } from '../../session/original-system.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
-import { LOSS } from '../../sim/core/actions/steady-loss.ts'
-import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { PROTOCOL, settingsOf } from './describe-change.ts'
+import { questionKindOf } from './question-kinds.ts'
 
 type Goal = Subject['goal']
 
@@ -31,12 +30,6 @@ export interface Question {
   /** The main run's faults that the other lacks, if that is the whole difference. */
   readonly omitted: readonly Action[]
 }
-
-/** These settings are about how updates spread. Any other is about a crash. */
-const SPREAD_SETTINGS = ['exchange', 'fanout', 'spread', 'seed']
-
-/** These settings change how much is sent. Any other changes how soon a node is given up, rightly or not. */
-const TRAFFIC_SETTINGS = ['exchange', 'fanout', 'spread', 'nodes', 'roundMs']
 
 export function questionOf(
   scenario: Scenario,
@@ -57,9 +50,10 @@ export function questionOf(
   const change = (!hasOwnFaults && single) || null
   const crash = crashGoalOf(protocols)
   const spread = scenario.protocol === other.protocol && protocols.every(spreadsUpdates) ? 'spread' : null
-  const goal = change && SPREAD_SETTINGS.includes(change.name) ? (spread ?? crash) : (crash ?? spread)
+  const kind = questionKindOf(change?.name)
+  const goal = kind.goal === 'spread' ? (spread ?? crash) : (crash ?? spread)
   const traffic = trafficPriceOf(protocols)
-  const isAboutTraffic = traffic !== 'messages' || TRAFFIC_SETTINGS.includes(change?.name ?? '')
+  const isAboutTraffic = traffic !== 'messages' || kind.price === 'traffic'
   return {
     change,
     goal: hasOwnFaults || changed.length === 0 ? null : goal,
@@ -100,12 +94,6 @@ export function describeQuestion(
   const { questions } = t.race
   if (omitted.length > 0) return questions.without(describeActions(omitted, scenarios[0].params, t))
   const goal = shown ?? own
-  const name = change?.name ?? ''
-  if (name === 'seed') return questions.seed
-  if (name === LOSS.name) return questions.loss
-  if (goal === 'detect' && name === 'threshold') return questions.threshold
-  if (goal === 'detect' && TIMEOUTS.includes(name)) return questions.timeout
-  if (goal === 'spread' && name === 'fanout') return questions.fanout
-  if (goal === 'spread' && name === 'spread') return questions.relay
-  return questions[goal ?? 'difference']
+  const { titles = {} } = questionKindOf(change?.name)
+  return questions[(goal && titles[goal]) ?? titles.any ?? goal ?? 'difference']
 }

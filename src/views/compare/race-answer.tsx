@@ -8,14 +8,13 @@ import type { Row } from '../../model/race/table.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Comparison } from '../../session/comparison/comparison.ts'
 import { peek, type RunProps } from '../../session/session.ts'
-import { LOSS } from '../../sim/core/actions/steady-loss.ts'
-import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
 import { priceOf } from './question.ts'
+import { questionKindOf } from './question-kinds.ts'
 import { mayStart, startRace } from './start-race.ts'
 import type { Pairing } from './use-comparison.ts'
 
@@ -25,8 +24,7 @@ export function readAnswer(race: Race, { question, scenarios, names }: Pairing, 
   const { same, level, tooRare } = t.race.answer
   if (sameScenario(...scenarios)) return { ...answer, gain: same, price: null }
   // A small cluster's short run would otherwise teach that a shorter timeout, or loss, is free.
-  const seemsFree =
-    [...TIMEOUTS, LOSS.name].includes(question.change?.name ?? '') && answer.price === level.noMistakes
+  const seemsFree = questionKindOf(question.change?.name).isRisky && answer.price === level.noMistakes
   return seemsFree ? { ...answer, price: tooRare } : answer
 }
 

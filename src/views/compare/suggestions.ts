@@ -1,18 +1,16 @@
 /** The one-click comparisons that apply to a scenario. */
 
-import { presenterFor } from '../../model/presenters/registry.ts'
 import { comparisonScenario, type Difference, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
-import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
-import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
-import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameters/parameter.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { Parameter } from '../../sim/core/parameters/parameter.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { settingsOf } from './describe-change.ts'
 import { ACQUAINTED, changesFor, withNetworkFor } from './protocol-change.ts'
 import { priceOf, questionOf } from './question.ts'
+import { QUESTION_KINDS } from './question-kinds.ts'
 
 /** A comparison that the user can choose. */
 export interface Proposal {
@@ -22,20 +20,9 @@ export interface Proposal {
 }
 
 interface Suggestion extends Proposal {
-  readonly kind:
-    | 'timeout'
-    | 'protocol'
-    | 'exchange'
-    | 'fanout'
-    | 'relay'
-    | 'policy'
-    | 'loss'
-    | 'seed'
-    | 'fault'
-    | 'faults'
+  /** That of its question, or `fault` or `faults` if it leaves those out. */
+  readonly kind: string
 }
-
-const LOSS_PERCENT = 20
 
 /** Returns the protocol's parameters that have an effect in this scenario. */
 export function activeParameters(scenario: Scenario, registry: Registry): readonly Parameter[] {
@@ -72,33 +59,20 @@ function hasToJoin({ params, code }: Scenario): boolean {
 
 /** Returns the suggestions that give a valid run, different from this one. */
 export function suggestionsFor(scenario: Scenario, registry: Registry): readonly Suggestion[] {
-  const { seed, params, actions } = scenario
+  const { params, actions } = scenario
   const parameters = activeParameters(scenario, registry)
-  const find = (...names: string[]): Parameter | undefined =>
-    parameters.find(({ name }) => names.includes(name))
-  const [exchange, fanout, timeout] = [find('exchange'), find('fanout'), find(...TIMEOUTS)]
-  const suggestions: Suggestion[] = []
-  const change = (kind: Suggestion['kind'], name: string, value: ParameterValue | undefined): void => {
-    if (value !== undefined) suggestions.push({ kind, ...proposalFor({ name, value }, scenario, registry) })
-  }
-  const omit = (kind: Suggestion['kind'], without: readonly Action[]): void => {
+  const protocol = scenarioDeclaration(scenario, registry)
+  const values = settingsOf(scenario)
+  const suggestions = QUESTION_KINDS.flatMap(({ kind, settings, suggest }): Suggestion[] => {
+    const parameter = parameters.find(({ name }) => settings.includes(name))
+    // The protocol, the seed and the loss are not parameters, and always apply.
+    const name = parameter?.name ?? settings.find((one) => one in values && !(one in params))
+    const value = name && suggest?.({ value: values[name], parameter, protocol })
+    return name && value !== undefined ? [{ kind, ...proposalFor({ name, value }, scenario, registry) }] : []
+  })
+  const omit = (kind: string, without: readonly Action[]): void => {
     suggestions.push({ kind, difference: { ...NO_DIFFERENCE, without }, rerun: null })
   }
-
-  if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))
-  const declaration = scenarioDeclaration(scenario, registry)
-  if (detectsFailures(declaration)) change('protocol', 'protocol', presenterFor(declaration).rival)
-  if (find('policy')?.kind === 'choice')
-    change('policy', 'policy', params.policy === 'healer' ? 'swapper' : 'healer')
-  if (exchange?.kind === 'choice') {
-    const other = params.exchange === 'push' ? exchange.choices.at(-1) : 'push'
-    change('exchange', exchange.name, other)
-  }
-  if (fanout?.kind === 'number') change('fanout', fanout.name, 2 * valueIn(params, fanout))
-  if (find('spread')?.kind === 'choice')
-    change('relay', 'spread', params.spread === 'relay' ? 'gossip' : 'relay')
-  change('loss', LOSS.name, LOSS_PERCENT)
-  change('seed', 'seed', seed + 1)
   if (actions.length > 0) omit('fault', actions.slice(-1))
   if (actions.length > 1) omit('faults', actions)
   return suggestions.filter(({ difference, rerun }) => {

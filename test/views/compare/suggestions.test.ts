@@ -4,6 +4,7 @@ import { actionLabel } from '../../../src/locales/label.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { comparisonScenario, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { settingsOf } from '../../../src/views/compare/describe-change.ts'
 import {
   changesFor,
   latencyMs,
@@ -11,6 +12,7 @@ import {
   visibleChanges,
 } from '../../../src/views/compare/protocol-change.ts'
 import { describeQuestion } from '../../../src/views/compare/question.ts'
+import { QUESTION_KINDS } from '../../../src/views/compare/question-kinds.ts'
 import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
 import { describePairing } from '../../../src/views/compare/use-comparison.ts'
 import { openLocalRun } from '../../support/open-run.ts'
@@ -34,6 +36,15 @@ test('the default run has one suggestion per setting that a class asks about', (
     fanout: 2,
     seed: 8,
   })
+})
+
+test('each setting of a question exists, and has no other question', () => {
+  const known = LOCAL_REGISTRY.protocols.flatMap(({ name }) =>
+    Object.keys(settingsOf(scenarioOf({ protocol: name }))),
+  )
+  const settings = QUESTION_KINDS.flatMap((question) => question.settings)
+  expect(known).toEqual(expect.arrayContaining(settings))
+  expect(settings).toEqual([...new Set(settings)])
 })
 
 test('faults are left out only if there are any', () => {

@@ -1,0 +1,125 @@
+/** What Compare asks about each setting: the change that it offers, the race, its price and the question's words. */
+
+import type { Messages } from '../../locales/index.ts'
+import { presenterFor } from '../../model/presenters/registry.ts'
+import type { Subject } from '../../model/race/progress.ts'
+import { LOSS } from '../../sim/core/actions/steady-loss.ts'
+import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
+import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
+import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
+import { PROTOCOL } from './describe-change.ts'
+
+type Title = Exclude<keyof Messages['race']['questions'], 'without'>
+
+/** A setting of the main run. The protocol, the seed and the loss are not parameters. */
+interface Setting {
+  readonly value: ParameterValue | undefined
+  readonly parameter: Parameter | undefined
+  readonly protocol: Declaration
+}
+
+export interface QuestionKind {
+  readonly kind: string
+  /** The question is asked of two runs that differ in one of these. */
+  readonly settings: readonly string[]
+  /** Returns the other run's value, if the question is to be offered as a button. */
+  suggest?(setting: Setting): ParameterValue | undefined
+  /** What the runs race for, if their protocol allows it. */
+  readonly goal: 'crash' | 'spread'
+  /** What a race to detect a crash is paid in. Any other race is paid in traffic. */
+  readonly price: 'traffic' | 'falsePositives'
+  /** The change raises the risk of false positives, so a run without any does not show that it is free. */
+  readonly isRisky?: true
+  /** Its words, by what the runs race for. Without them, the question is the goal's own. */
+  readonly titles?: Partial<Record<Subject['goal'] | 'any', Title>>
+}
+
+const LOSS_PERCENT = 20
+
+const halve = ({ value }: Setting): number => Math.ceil(Number(value) / 2)
+
+/** In the order of the buttons. */
+export const QUESTION_KINDS: readonly QuestionKind[] = [
+  {
+    kind: 'timeout',
+    settings: TIMEOUTS.filter((name) => name !== 'threshold'),
+    suggest: halve,
+    goal: 'crash',
+    price: 'falsePositives',
+    isRisky: true,
+    titles: { detect: 'timeout' },
+  },
+  {
+    kind: 'timeout',
+    settings: ['threshold'],
+    suggest: halve,
+    goal: 'crash',
+    price: 'falsePositives',
+    isRisky: true,
+    titles: { detect: 'threshold' },
+  },
+  {
+    kind: 'protocol',
+    settings: [PROTOCOL],
+    suggest: ({ protocol }) => (detectsFailures(protocol) ? presenterFor(protocol).rival : undefined),
+    goal: 'crash',
+    price: 'traffic',
+  },
+  {
+    kind: 'policy',
+    settings: ['policy'],
+    suggest: ({ value }) => (value === 'healer' ? 'swapper' : 'healer'),
+    goal: 'crash',
+    price: 'falsePositives',
+  },
+  {
+    kind: 'exchange',
+    settings: ['exchange'],
+    suggest: ({ value, parameter }) =>
+      value === 'push' && parameter?.kind === 'choice' ? parameter.choices.at(-1) : 'push',
+    goal: 'spread',
+    price: 'traffic',
+  },
+  {
+    kind: 'fanout',
+    settings: ['fanout'],
+    suggest: ({ value }) => 2 * Number(value),
+    goal: 'spread',
+    price: 'traffic',
+    titles: { spread: 'fanout' },
+  },
+  {
+    kind: 'relay',
+    settings: ['spread'],
+    suggest: ({ value }) => (value === 'relay' ? 'gossip' : 'relay'),
+    goal: 'spread',
+    price: 'traffic',
+    titles: { spread: 'relay' },
+  },
+  {
+    kind: 'loss',
+    settings: [LOSS.name],
+    suggest: () => LOSS_PERCENT,
+    goal: 'crash',
+    price: 'falsePositives',
+    isRisky: true,
+    titles: { any: 'loss' },
+  },
+  {
+    kind: 'seed',
+    settings: ['seed'],
+    suggest: ({ value }) => Number(value) + 1,
+    goal: 'spread',
+    price: 'falsePositives',
+    titles: { any: 'seed' },
+  },
+  { kind: 'scale', settings: ['nodes', 'roundMs'], goal: 'crash', price: 'traffic' },
+]
+
+/** Any other difference changes how soon a node is presumed dead, rightly or not. */
+const OTHER: QuestionKind = { kind: 'other', settings: [], goal: 'crash', price: 'falsePositives' }
+
+/** `setting` is undefined if the runs do not differ in exactly one. */
+export function questionKindOf(setting: string | undefined): QuestionKind {
+  return QUESTION_KINDS.find(({ settings }) => settings.some((name) => name === setting)) ?? OTHER
+}
