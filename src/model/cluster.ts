@@ -400,6 +400,6 @@ export interface Accusation {
 }
 
 export interface Badge {
-  readonly icon: 'clock' | 'slow' | null
+  readonly icon: 'clock' | 'slow' | 'seed' | null
   readonly text: string
 }

@@ -77,6 +77,7 @@ export const enPicture = (format: Format) => ({
     spread: 'The further out a node, the later it heard.',
     progress: (settled: string): string => `Inside the circle: ${settled}.`,
   },
+  seedNode: 'seed node',
   seedRetries: 'A dotted arrow retries a seed node, in case it is back.',
   seeds: 'At first a link is only the address of a seed node.',
   beyond: 'Beyond the dashed circle: stale or unknown.',

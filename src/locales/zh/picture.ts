@@ -62,6 +62,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
     spread: '节点越靠外，收到得越晚。',
     progress: (settled) => `圆圈之内：${settled}。`,
   },
+  seedNode: '种子节点',
   seedRetries: '点线箭头：重试种子节点，看它是否已恢复。',
   seeds: '起初，连线只是种子节点的地址。',
   beyond: '虚线圆圈外为过期或未知。',

@@ -28,7 +28,7 @@ import { relays } from '../simulated/relay.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { tracedNews } from './news.ts'
-import { retriesSeeds } from './seed-retries.ts'
+import { retriedSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
 
@@ -76,6 +76,9 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
       changes: () => NO_CHANGES,
     }),
   }
+  // Once the sides of a partition have removed each other, only these can join them again.
+  const bridges = topicSides ? retriedSeeds(run) : []
+  const seedBadge = { icon: 'seed', text: t.picture.seedNode } as const
   const { caller } = run.player.store.get()
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
 
@@ -113,7 +116,8 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     isAboutFailure: () => isAboutFailure(run),
     relays: relays(run, focus),
     isOriginal,
-    retriesSeeds: () => retriesSeeds(run),
+    retriesSeeds: () => retriedSeeds(run).length > 0,
+    badges: (node) => [...parts.badges(node), ...(bridges.includes(node) ? [seedBadge] : [])],
     describe(node) {
       const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)
       if (node === focus || !parts.observes(node)) return own

@@ -65,6 +65,8 @@ function deliveriesOf(
     // That the member is alive explains no accusation, and is old news to a node that has yet to hear of one.
     const isOutdated = isSuspectedOrFailed(entry.belief) || change.position < (firstOnset?.position ?? 0)
     if (content === 'alive' && isOutdated) return []
+    // A ring assumes that all members are alive, so their first greetings are no news.
+    if (content === 'alive' && run.protocol.monitorsSubset && change.previous?.stamp === ABSENT) return []
     if (content === 'failed' && isOwnCount(run, change)) return []
     const { from, seq } = change.message
     const isBeforeRestart = up[from] === 1 && (sinceTick[from] as number) >= change.tick

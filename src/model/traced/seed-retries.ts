@@ -59,12 +59,14 @@ export function isSeedRetry(run: Run, flight: InFlightMessage): boolean {
   return isRetry
 }
 
-/** Whether some node has removed one of its seeds, and so may retry it in any round. */
-export function retriesSeeds(run: Run): boolean {
+/** Returns the seeds that some node has removed, and so may retry in any round. */
+export function retriedSeeds(run: Run): number[] {
   const { frame, protocol, schedule } = run
   const { params, code } = schedule.scenario
-  if (code || !protocol.bySilence || protocol.partnerPool?.(params) !== 'live') return false
-  const hasRemovedSeed = (node: number): boolean =>
-    startingSeeds(run, node, frame.tick).some((seed) => frame.beliefs[node * frame.nodes + seed] === REMOVED)
-  return frame.up.some((_, node) => isRunning(frame, node) && hasRemovedSeed(node))
+  if (code || !protocol.bySilence || protocol.partnerPool?.(params) !== 'live') return []
+  const removedBy = (node: number): number[] =>
+    startingSeeds(run, node, frame.tick).filter(
+      (seed) => frame.beliefs[node * frame.nodes + seed] === REMOVED,
+    )
+  return [...frame.up.keys()].filter((node) => isRunning(frame, node)).flatMap(removedBy)
 }

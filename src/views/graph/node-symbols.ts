@@ -48,3 +48,13 @@ export function addSlowSymbol(shapes: Shape[], x: number, y: number, r: number):
     line(x + w, y - h, x - w, y + h, 'ink', 1.5),
   )
 }
+
+/** A flag: the others keep this node's address. */
+export function addSeedSymbol(shapes: Shape[], x: number, y: number, r: number): void {
+  const pole = x - r * 0.6
+  shapes.push(
+    line(pole, y - r, pole, y + r, 'ink', 1.5),
+    line(pole, y - r, x + r * 0.8, y - r * 0.4, 'ink', 1.5),
+    line(pole, y + r * 0.2, x + r * 0.8, y - r * 0.4, 'ink', 1.5),
+  )
+}

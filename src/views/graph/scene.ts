@@ -9,12 +9,13 @@ import { boxOfLabel } from '../../ui/draw/pen.ts'
 import { filledRect, isLabel, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Group } from '../../ui/draw/svg-layer.ts'
 import { accusationShapes } from './layers/accusations.ts'
+import { badgeShapes } from './layers/badges.ts'
 import { bubbleGroups, bubblesOf } from './layers/bubbles.ts'
 import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/cards.ts'
 import { choiceShapes } from './layers/choices.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
-import { badgeShapes, listBoxesOf, listShapes } from './layers/lists.ts'
+import { listBoxesOf, listShapes } from './layers/lists.ts'
 import { lossLabel, messageShapes } from './layers/messages.ts'
 import { crossBoxes, newsArrows, newsLabels, newsShapes, probeBoxes } from './layers/news.ts'
 import { nodeShapes } from './layers/nodes.ts'
@@ -63,9 +64,13 @@ export function graphScene(input: SceneInput): GraphScene {
   const ends = isVeiled ? step.nodes : []
   let groups: Group[] = []
   const titleOf = (input.level !== 'table' && cluster.metric.title) || cluster.lists?.title
+  const badges = new Map([...bodies.keys()].map((node) => [node, badgeShapes(input, node)]))
   for (const [node, body] of bodies) {
     if (ends.includes(node)) continue
-    const list = spreadLabelShapes(input, node) ?? listShapes(input, tables, node)
+    const list = [
+      ...(spreadLabelShapes(input, node) ?? listShapes(input, tables, node)),
+      ...(badges.get(node) ?? []),
+    ]
     const own = [...list, ...body]
     const texts = own.filter(isLabel)
     for (const shape of own) if (!isLabel(shape)) shapes.push(shape)
@@ -74,10 +79,11 @@ export function graphScene(input: SceneInput): GraphScene {
     if (texts.length > 0) groups.push({ kind: 'list', label, shapes: texts })
   }
   shapes.push(...timerShapes(input))
-  const badges = input.speech ? [...bodies.keys()].flatMap((node) => badgeShapes(input, node)) : []
   const tags = nameTags(input)
   const crosses = crossBoxes(input, arrows)
-  const names = [...badges, ...tags].filter(isLabel).map(boxOfLabel)
+  const names = [...(input.speech ? [...badges.values()].flat() : []), ...tags]
+    .filter(isLabel)
+    .map(boxOfLabel)
   const bubbles = bubblesOf(input, [...names, ...crosses, ...probeBoxes(input, arrows)])
   const bubbleBoxes = bubbles.map(({ box }) => box)
   const signs = bubbles.filter(({ form }) => form === 'sign')

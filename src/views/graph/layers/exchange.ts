@@ -3,6 +3,7 @@
  * list, flies to the receiver's, and is merged into it. The card covers neither node on its way, and lands
  * clear of their lists.
  */
+
 import { range } from 'd3'
 import { LOST_AT } from '../../../model/cluster.ts'
 import type { Merge } from '../../../model/lists/member-lists.ts'
@@ -27,6 +28,7 @@ import { eased, routeBetween, shareFlown } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { type Landing, landingOf } from '../tables/landing.ts'
 import type { TableInput } from '../tables/table.ts'
+import { badgeShapes } from './badges.ts'
 import { listBoxesOf, listBoxOf, listShapes } from './lists.ts'
 
 export interface ExchangeScene {
@@ -125,9 +127,13 @@ export function exchangeScene(
     sent && !input.sizes?.card
       ? { ...tables, lists: sent, changes: sentChanges, note: isOutdated ? t.merge.asSent : '' }
       : tables
-  add('sender', t.merge.sender(from), listShapes(input, asSent, from))
+  add('sender', t.merge.sender(from), [...listShapes(input, asSent, from), ...badgeShapes(input, from)])
   const covers = [copyBox]
-  if (!isMovedList) add('own', cluster.lists?.title(to) ?? null, listShapes(input, tables, to))
+  if (!isMovedList)
+    add('own', cluster.lists?.title(to) ?? null, [
+      ...listShapes(input, tables, to),
+      ...badgeShapes(input, to),
+    ])
   if (list) {
     const listRest = { ...moved(block, list, scale), ...scaled(list, scale) }
     const listBox = isMovedList

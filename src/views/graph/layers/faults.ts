@@ -29,15 +29,16 @@ function sideLetter(side: number): string {
 }
 
 /**
- * Returns the links to mark as cut. Links across a partition of a mesh are left out, because the wall shows
- * that.
+ * Returns the links to mark as cut. Links across a partition of a mesh or an overlay are left out, because a wall or
+ * the sides' letters show that.
  */
 export function cutLinks(input: SceneInput): readonly NodePair[] {
   const { network, size, order, topology } = input.cluster
   const { sides, isCut } = network
   if (input.layoutName === 'age') return []
   const isMesh = topology.shape === 'mesh'
-  if (isMesh && (sides !== null || size > MAX_FULLY_LINKED)) return network.cutLinks
+  if (sides !== null && (isMesh || topology.style === 'overlay')) return network.cutLinks
+  if (isMesh && size > MAX_FULLY_LINKED) return network.cutLinks
   // A cut is a fact, so it stays after the nodes have given the link up.
   const links =
     topology.style !== 'overlay' && input.layoutName === 'links' ? input.layout.links : drawnLinks(input)

@@ -1,30 +1,16 @@
-/** Draws a node's member list at the current level of detail, and its badges. */
+/** Draws a node's member list at the current level of detail. */
 
-import { initiatorOf } from '../../../model/cards/claims.ts'
 import { sentenceOf } from '../../../model/cards/sentence.ts'
-import type { Badge } from '../../../model/cluster.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
-import {
-  type Box,
-  clamp,
-  clampBox,
-  contains,
-  directionOf,
-  moved,
-  type Size,
-  scaled,
-} from '../../../ui/draw/geometry.ts'
+import { type Box, clamp, directionOf, moved, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
-import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { textBox } from '../../../ui/draw/text-box.ts'
 import { drawBeliefLabel } from '../../beliefs/label.ts'
-import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
-import { MAX_FULLY_LINKED } from '../layout/links.ts'
+import { noteSize } from '../layout/fit.ts'
 import { listBox } from '../layout/list-placement.ts'
 import { LINE_HEIGHT, NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
-import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { entryLabel } from '../tables/entry-label.ts'
 import { drawLines, drawSentence } from '../tables/sentence-card.ts'
@@ -61,8 +47,7 @@ export function listBoxesOf(input: SceneInput, nodes = input.cluster.order): Box
 export function listShapes(input: SceneInput, tables: TableInput | null, node: number): Shape[] {
   const box = listBoxOf(input, node)
   const isUp = input.cluster.state(node) === 'running' || input.cluster.state(node) === 'paused'
-  const list = box && (isUp || !input.muted.down) ? shapesInBox(input, tables, node, box) : []
-  return [...list, ...badgeShapes(input, node)]
+  return box && (isUp || !input.muted.down) ? shapesInBox(input, tables, node, box) : []
 }
 
 function shapesInBox(input: SceneInput, tables: TableInput | null, node: number, box: Box): Shape[] {
@@ -213,64 +198,4 @@ function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: num
   const second = isMistaken ? (t.picture.actually[cluster.state(node)] ?? '') : number
   if (second && second !== timer[0])
     write(second, LINE_HEIGHT + NUMBER_HEIGHT / 2 + 1, { ink: isMistaken ? 'alarmText' : 'soft' })
-}
-
-const BADGE_SIZE = 13
-const BADGE_HEIGHT = 15
-const ASIDE = [1, -1].flatMap((sign) => [
-  { x: 0, y: sign },
-  { x: sign, y: 0 },
-])
-const ICONS = { clock: addClockSymbol, slow: addSlowSymbol }
-
-/**
- * Draws a node's badges, preferably on the side opposite its list. Small nodes get only the icons, without
- * text.
- */
-export function badgeShapes(input: SceneInput, node: number): Shape[] {
-  const { cluster, labelSides, level, viewport } = input
-  const radius = radiusOf(input, node)
-  const badges: Badge[] = [...cluster.badges(node)]
-  if (cluster.state(node) === 'paused' && (level === 'table' || level === 'card') && !input.sizes?.card)
-    badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
-  // A table has no column for it.
-  if (level === 'table' && input.observer === null && initiatorOf(cluster)?.node === node)
-    badges.unshift({ icon: null, text: input.t.sentences.ownPing(node) })
-  const hasText = radius >= NAMED_RADIUS && level !== 'dot'
-  const shown = badges.filter(({ icon }) => icon || hasText)
-  if (shown.length === 0) return []
-  const widthOf = ({ icon, text }: Badge): number =>
-    (icon ? BADGE_HEIGHT + 2 : 0) + (hasText ? textWidth(text, BADGE_SIZE, true) : 0)
-  const size = { width: Math.max(...shown.map(widthOf)), height: shown.length * BADGE_HEIGHT }
-  const scale = Math.min(input.scale, Math.max(0.7, radius / 10))
-  const labelSide = labelSides[node] ?? { x: 0, y: 1 }
-  const position = positionOf(input, node)
-  const isInSight = contains({ x: 0, y: 0, ...viewport.size }, position)
-  const boxes = [{ x: -labelSide.x, y: -labelSide.y }, ...ASIDE].map((way) => {
-    const beside = listBox(position, way, scaled(size, scale), radius)
-    return isInSight ? clampBox(beside, viewport.size) : beside
-  })
-  // Clamping to the screen may have pushed a box back over its node, so prefer the boxes that are clear of
-  // it.
-  const body = withGap([position], radius)
-  const own = [...body, ...listBoxesOf(input, [node])]
-  // A large cluster has no free place, and searching it for every badge would be slow.
-  const all =
-    cluster.size > MAX_FULLY_LINKED ? [] : [...withGap(input.positions, input.radius), ...listBoxesOf(input)]
-  const box =
-    firstClear(boxes, [...own, ...all]) ??
-    firstClear(boxes, own) ??
-    firstClear(boxes, body) ??
-    (boxes[0] as Box)
-  const shapes: Shape[] = []
-  const pen = createPen(shapes, box, scale)
-  pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', opacity: 0.88, radius: 4 })
-  for (const [line, badge] of shown.entries()) {
-    const [x, y] = [(size.width - widthOf(badge)) / 2, (line + 0.5) * BADGE_HEIGHT]
-    if (badge.icon)
-      ICONS[badge.icon](shapes, box.x + (x + BADGE_HEIGHT / 2) * scale, box.y + y * scale, 6.3 * scale)
-    if (hasText)
-      pen.text(badge.text, badge.icon ? x + BADGE_HEIGHT + 2 : x, y, { size: BADGE_SIZE, bold: true })
-  }
-  return shapes
 }

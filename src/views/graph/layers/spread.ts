@@ -18,7 +18,7 @@ import type { SceneInput } from '../scene-input.ts'
 import type { Title } from '../tables/table.ts'
 import { type ArrowStyle, plainArrowStyle, toldArrows, toldRoute } from '../told-arrows.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
-import { badgeShapes, drawLabel, listBoxOf } from './lists.ts'
+import { drawLabel, listBoxOf } from './lists.ts'
 
 interface SpreadLines {
   /** Who told whom in the round being drawn, and before it. */
@@ -151,12 +151,12 @@ export function spreadLabelShapes(input: SceneInput, node: number): Shape[] | nu
   const box = listBoxOf(input, node)
   // The root of the tree has arrows on all sides, which a label would cover.
   const isRoot = input.layoutName === 'tree' && node === spread.origin
-  if (!label || !box || isRoot || hasRoundMark(input, node)) return badgeShapes(input, node)
+  if (!label || !box || isRoot || hasRoundMark(input, node)) return []
   const fits = scale * textWidth(label.text, NUMBER_SIZE) <= box.width
   const parts = fits ? [label.text] : labelParts(input, spread, node)
   const hasStopped = spread.isRumour && lists?.row(node, spread.origin).belief === REMOVED
   const texts = hasStopped ? [...parts.slice(-1), t.picture.following.labels.stopped] : parts
-  return [...drawLabel(input, node, texts, label), ...badgeShapes(input, node)]
+  return drawLabel(input, node, texts, label)
 }
 
 /** Whether a node shows its number of rounds as a small mark, because it has no room for a label. */

@@ -3,6 +3,7 @@
  * and its timeouts as bars that empty. For a message that carries entries, `exchange.ts` adds a card with
  * them.
  */
+
 import { groups, sort } from 'd3'
 import type { LabelledCall, ShownStep, Timeout } from '../../../model/cluster.ts'
 import { NO_CHANGES } from '../../../model/lists/changes.ts'
@@ -21,6 +22,7 @@ import { eased, routeBetween, shareFlown } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
 import { drawTimeLeft, type TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
+import { badgeShapes } from './badges.ts'
 import { type ExchangeScene, exchangeScene, FLIGHT } from './exchange.ts'
 import { mutualShapes } from './links.ts'
 import { listBoxesOf, listShapes } from './lists.ts'
@@ -55,7 +57,7 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
       (node): Group => ({
         kind: 'list',
         label: tables.lists.title(node),
-        shapes: listShapes(input, drained, node),
+        shapes: [...listShapes(input, drained, node), ...badgeShapes(input, node)],
       }),
     )
   const arrows = [
