@@ -5,7 +5,7 @@ import { nodeName } from '../node-name.ts'
 /** A sentence names this many members, and counts more. */
 const MAX_NAMED = 4
 
-export const enOverlay = ({ number, plural, list, tenths }: Format) => {
+export const enOverlay = ({ number, plural, list, percent, tenths }: Format) => {
   const count = (amount: number, one: string, other: string): string =>
     `${number(amount)} ${plural(amount, one, other)}`
   const named = (members: readonly number[]): string => {
@@ -27,7 +27,7 @@ export const enOverlay = ({ number, plural, list, tenths }: Format) => {
     inDegrees: (least: number, most: number): string =>
       `Each running node is in ${least === most ? '' : `${number(least)} to `}${count(most, 'view', 'views')}.`,
     deadLinks: (dead: number, links: number): string =>
-      `${number(dead)} of ${count(links, 'link', 'links')} still ${plural(dead, 'leads', 'lead')} to a dead node.`,
+      `${number(dead)} of ${count(links, 'link', 'links')} (${percent(dead / links)}) still ${plural(dead, 'leads', 'lead')} to a dead node.`,
     split: (parts: number, links: string | null): string =>
       `The overlay has split into ${number(parts)} parts. ${links ?? 'No node knows a member of another part.'}`,
     stillConnected: (nodes: number, links: string): string =>
@@ -41,7 +41,7 @@ export const enOverlay = ({ number, plural, list, tenths }: Format) => {
       dead: 'for a dead node',
       entries: 'entries in all views',
       summary: (dead: number, all: number, oldest: number): string =>
-        `Entries for dead nodes: ${number(dead)} of ${number(all)}. Highest age: ${number(oldest)} ${plural(oldest, 'exchange', 'exchanges')}.`,
+        `Entries for dead nodes: ${number(dead)} of ${number(all)} (${percent(dead / Math.max(1, all))}). Highest age: ${number(oldest)} ${plural(oldest, 'exchange', 'exchanges')}.`,
     },
     nodesByInDegree: 'In-degrees',
     deviationNow: (deviation: number, cause: string): string =>

@@ -128,6 +128,7 @@ export const enSpaceTime = ({ number }: Format) => ({
       'once a',
       'round',
     ],
+    marks: 'Each ! is a false positive of this pair.',
     countsBelow: 'Boxes: false positives (!) in the whole cluster',
     counts: 'False positives in the whole cluster',
     future: ['Below 0: the timestamp is in the future', 'in the future'],

@@ -6,7 +6,7 @@ import { nodeName } from '../node-name.ts'
 /** A sentence names this many members, and counts more. */
 const MAX_NAMED = 4
 
-export const zhOverlay = ({ number, tenths }: Format): ReturnType<typeof enOverlay> => {
+export const zhOverlay = ({ number, percent, tenths }: Format): ReturnType<typeof enOverlay> => {
   const did = (verb: string, members: readonly number[]): string => {
     if (members.length === 0) return `没有${verb}条目`
     if (members.length > MAX_NAMED) return `${verb} ${number(members.length)} 个条目`
@@ -24,7 +24,8 @@ export const zhOverlay = ({ number, tenths }: Format): ReturnType<typeof enOverl
     deadLink: '指向宕机节点的连线',
     inDegrees: (least, most) =>
       `运行中的节点各出现在 ${least === most ? '' : `${number(least)} 到 `}${number(most)} 个视图中。`,
-    deadLinks: (dead, links) => `${number(links)} 条连线中，有 ${number(dead)} 条仍指向宕机节点。`,
+    deadLinks: (dead, links) =>
+      `${number(links)} 条连线中，有 ${number(dead)} 条（${percent(dead / links)}）仍指向宕机节点。`,
     split: (parts, links) =>
       `覆盖网已分裂成 ${number(parts)} 个部分。${links ?? '没有节点认识其他部分的成员。'}`,
     stillConnected: (nodes, links) => `${number(nodes)} 个幸存节点全部连通。${links}`,
@@ -37,7 +38,7 @@ export const zhOverlay = ({ number, tenths }: Format): ReturnType<typeof enOverl
       dead: '指向宕机节点',
       entries: '所有视图中的条目数',
       summary: (dead, all, oldest) =>
-        `${number(all)} 个条目中，有 ${number(dead)} 个指向宕机节点。最大年龄：${number(oldest)} 次交换。`,
+        `${number(all)} 个条目中，有 ${number(dead)} 个（${percent(dead / Math.max(1, all))}）指向宕机节点。最大年龄：${number(oldest)} 次交换。`,
     },
     nodesByInDegree: '入度分布',
     deviationNow: (deviation, cause) => `当前标准差为 ${tenths(deviation)}。${cause}`,

@@ -96,6 +96,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,
     detected: (observer, time) => `${nodeName(observer)} 在 ${time}后检测到故障`,
     learned: (time, threshold) => ['自适应', '超时', time, `φ = ${number(threshold)}`, '每轮检查'],
+    marks: '每个 ! 是这对节点的一次误报。',
     countsBelow: '方框：整个集群的误报（!）次数',
     counts: '整个集群的误报次数',
     future: ['低于 0：时间戳超前于本地时钟', '超前'],

@@ -152,7 +152,8 @@ function holdersByVersion(sample: SampleRounds): Holders[] {
     return distinct.filter(({ version }) => version !== ABSENT || wasDeleted).map((entry) => ({ key, entry }))
   })
   const latest = sort(versions, ({ entry }) => entry.version).slice(-MAX_VERSIONS)
-  return latest.map(({ key, entry }) => {
+  // "No entry" comes last, so that a delete does not change the colours of the values.
+  return sort(latest, ({ entry }) => entry.version === ABSENT).map(({ key, entry }) => {
     const points = rounds.map(({ round, value }) => ({
       x: round,
       y: value[key]?.filter(({ version }) => version === entry.version).length ?? 0,

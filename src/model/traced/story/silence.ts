@@ -66,6 +66,9 @@ export function silenceOf(
     const peak = valueAt(observer, span, Math.min(span.untilTick, Math.ceil(tick + NEARBY * spanTicks)))
     return Math.max(peak ?? 0, limitOf(span) ?? 0)
   }
+  const counts = countsOf(run, fromTick, spanTicks, until)
+  // The pair's count would be read as the cluster's.
+  const tally = counts.length > 0 ? words.marks : tallyOf(run, t, pair, verdicts)
   return {
     points: linePoints({ valueAt }, observer, spans, maxMs, minMs),
     limits,
@@ -76,10 +79,10 @@ export function silenceOf(
       kind,
       peakMs: peakAt(tick),
     })),
-    counts: countsOf(run, fromTick, spanTicks, until),
+    counts,
     texts: {
       limit: lastLimit === null ? [] : limitTexts(t, measure, lastLimit),
-      tally: spans.length > 0 ? tallyOf(run, t, pair, verdicts) : words.nothing(observer, member),
+      tally: spans.length > 0 ? tally : words.nothing(observer, member),
       counts: words.counts,
       countsBelow: words.countsBelow,
       future: words.future,
