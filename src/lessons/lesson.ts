@@ -104,6 +104,8 @@ interface LessonViewState {
 export interface Evidence extends LessonViewState {
   /** An earlier run that differs in one thing. Both get the same scale, and stand side by side if there is room. */
   readonly comparedWith?: Pick<LessonSetup, 'scenario'>
+  /** Whether that run follows from this one instead, and so comes second. */
+  readonly isComparedSecond?: boolean
   /** Where the cursor rests, if not where the run ended. */
   readonly tick?: number
 }
@@ -116,7 +118,7 @@ export const PHASES = ['ask', 'run', 'stopped', 'reveal', 'why'] as const
 export type QuestionPhase = (typeof PHASES)[number]
 
 export interface Question extends LessonSetup {
-  /** Starts at 1. Raise it when the question asks something else, and keep the old wording in the text's `earlier`. */
+  /** Starts at 1. Raise it when the question's run changes or it asks something else, and keep the old wording in the text's `earlier`. */
   readonly version?: number
   /** The phases that it goes through, if not all. A playlist's stop may have nothing to ask or to play. */
   readonly phases?: readonly QuestionPhase[]
@@ -137,8 +139,6 @@ export interface Question extends LessonSetup {
   readonly offersSliders?: boolean
   /** Whether a partial answer can be shown while the run is still playing. */
   readonly showsPartialAnswer?: boolean
-  /** Whether the scene states something that holds only with this seed. Other seeds' answers are then not shown. */
-  readonly isAboutThisRun?: boolean
   /** Returns the values for the placeholders in the text. */
   figures(played: ScenarioTrace, tick: number): Figures
   /** Returns the picture that comes with the answer. Without it, the view stays as the run left it. */

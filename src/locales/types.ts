@@ -100,7 +100,10 @@ export interface TaskText {
 
 export interface ChallengeText {
   readonly goal: string
+  /** Leads to the idea, and names neither the fault nor its values. */
   readonly hint: string
+  /** The steps, for a student whom the hint has not helped. */
+  readonly solution: string
   /** Why the usual solution works. */
   readonly why: string
   /** What is wrong, by the condition that the run does not meet. May have placeholders for its figures. */

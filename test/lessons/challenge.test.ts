@@ -70,6 +70,10 @@ function expectTrue(name, { condition, tick, figures }, { trace }) {
   const { observer, node, count } = figures
   const beliefOf = (one) => frameAt(trace, tick).beliefs[one * trace.nodes + node.value]
   if (observer) expect(beliefOf(observer.value), condition).toSatisfy(STATED_BELIEFS[condition])
+  if (name === 'last' && (condition === 'early' || condition === 'tied'))
+    expect(
+      range(trace.nodes).filter((one) => frameAt(trace, tick).stamps[one * trace.nodes] !== 1).length,
+    ).toBe(count.value)
   if (condition === 'believed')
     expect(range(trace.nodes).filter((one) => one !== node.value && beliefOf(one) === LIVE)).toHaveLength(
       count.value,
@@ -115,7 +119,18 @@ const IDEAS = {
       both(act('freeze', { node: 7 }), act('thaw', { node: 7, at: 320 })),
     ),
   quarrel: ({ between }) => skew(1000 * between(5, 60), between(0, 11)),
-  undead: ({ between }) => act('kill', { node: between(0, 9) }),
+  undead: ({ oneOf, between }) => {
+    const dead = between(0, 5)
+    const other = (dead + between(1, 5)) % 6
+    const ticks = 4 * between(20, 40)
+    return both(
+      act('kill', { node: dead }),
+      oneOf(
+        act('freeze', { node: other, at: between(0, 12), forTicks: ticks }),
+        act('latency', { to: String(other), minTicks: ticks, maxTicks: ticks }),
+      ),
+    )
+  },
   parted: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(50, 90), side()),
   reunion: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(14, 36), side()),
   lifeguard: ({ between }) => delayed(between(5, 19), String(between(0, 11))),
@@ -152,8 +167,13 @@ describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick })
       {},
       both(...range(start.nodes).map((node) => act('kill', { node }))),
       act('loss', { percent: 100 }),
-      split(0),
-      split(0, '0,2,4,6,8'),
+      split(0, `0-${start.nodes / 2 - 1}`),
+      split(
+        0,
+        range(start.nodes / 2)
+          .map((i) => 2 * i)
+          .join(),
+      ),
       { ...IDEAS[name](choicesFor(0)), protocol: name === 'last' ? 'timestamps' : 'rumour' },
     ]
     const verdicts = moves.map((move) => attempt(name, { params, ...move }).verdict)
@@ -188,7 +208,9 @@ test.each([
   ['quarrel', 'won', skew(6000)],
   ['quarrel', 'agreed', skew(-6000)],
   ['quarrel', 'brief', skew(3500)],
-  ['undead', 'won', act('kill', { node: 5 })],
+  ['undead', 'won', both(act('kill', { node: 5 }), act('freeze', { node: 1, forTicks: 80 }))],
+  ['undead', 'gone', act('kill', { node: 5 })],
+  ['undead', 'gone', both(act('kill', { node: 5 }), act('freeze', { node: 1, forTicks: 8 }))],
   ['undead', 'alive', act('freeze', { node: 5, forTicks: 200 })],
   ['undead', 'gone', both(act('kill', { node: 5 }), act('loss', { percent: 100 }))],
   ['parted', 'won', split(70)],
@@ -240,5 +262,27 @@ slowTest('halves that are told that they have removed each other never merge', (
     expect(verdict).toBe('removed')
     const { beliefs } = frameAt(traceOf(scenario, play(scenario, 120)), 2400)
     expect(beliefs.filter((belief) => belief === LIVE)).toHaveLength(72)
+  }
+})
+
+test('left alone, n7 has the rumour after as many rounds as the goal says', () => {
+  const { tick } = attempt('last', {}).goal.miss
+  expect(CHALLENGE_TEXTS.en.last.goal).toContain(`after ${Math.ceil(tick / 10)} rounds`)
+})
+
+slowTest('killing a node and waiting makes no zombie, whichever node and whenever', () => {
+  const verdicts = range(18).map((i) => attempt('undead', act('kill', { node: i % 6 }), i).verdict)
+  expect(new Set(verdicts)).toEqual(new Set(['gone']))
+})
+
+slowTest('the slow node’s own run comes first, as the one without Lifeguard does in the lesson', () => {
+  expect(attempt('lifeguard', delayed(5)).goal.evidence).toMatchObject({ isComparedSecond: true })
+})
+
+test.each(CHALLENGES)('the first hint of $name asks a question, and names no control', ({ name }) => {
+  for (const { hint, solution } of [CHALLENGE_TEXTS.en[name], CHALLENGE_TEXTS.zh[name]]) {
+    expect(hint).toMatch(/[?？]$/)
+    expect(hint).not.toMatch(/“|settings|设置/)
+    expect(solution).not.toBe('')
   }
 })

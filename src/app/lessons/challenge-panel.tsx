@@ -110,6 +110,10 @@ function OpenChallenge({ run, challenge }: OpenProps) {
           <details>
             <summary>{t.hint}</summary>
             <p>{text?.hint}</p>
+            <details>
+              <summary>{t.solution}</summary>
+              <p>{text?.solution}</p>
+            </details>
           </details>
         )}
         <button

@@ -19,13 +19,13 @@ export async function showEvidence(context: LessonContext): Promise<void> {
 }
 
 export async function applyEvidence(run: RunHandle, evidence: Evidence): Promise<void> {
-  const { comparedWith, tick, ...viewState } = evidence
+  const { comparedWith, isComparedSecond, tick, ...viewState } = evidence
   if (viewState.selected !== undefined) run.viewState.dispatch({ type: 'select', node: viewState.selected })
   run.viewState.load({ beside: null, twin: null, ...viewState })
   run.replay?.select(viewState.selected ?? null)
   if (comparedWith) {
     const difference = differenceOf(run.store.get().scenario, parseScenario(comparedWith, run), run.registry)
-    const twin = { ...comparisonOf(difference), brief: true }
+    const twin = { ...comparisonOf(difference), brief: true, ...(isComparedSecond && { second: true }) }
     run.viewState.set({ view: COMPARE, compared: viewState.view, twin })
   }
   if (tick !== undefined) await run.player.seek(tick)

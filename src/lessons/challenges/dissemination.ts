@@ -13,7 +13,7 @@ const RUMOUR = { member: 0, stamp: 1 }
 /** Make n7 the last node to receive the rumour. */
 export const last: Challenge = {
   name: 'last',
-  // A ring leaves time to act, and a way around n7. With this seed, n7 hears in round 20, four rounds before the last.
+  // A ring leaves time to act, and a way around n7. With this seed, n7 hears after 21 rounds, four before the last.
   scenario: {
     protocol: 'rumour',
     nodes: 16,
@@ -35,7 +35,11 @@ export const last: Challenge = {
     const notBefore = nodes - 1 - new Set(earlier.map(({ node }) => node)).size
     const count = countFigure(notBefore)
     if (heard !== undefined) {
-      if (notBefore > 0) return failed('early', heard + 1, { count })
+      // The picture of that moment includes those that heard in the same tick.
+      const holders = new Set(infections.filter(({ tick }) => tick <= heard).map(({ node }) => node))
+      const lacking = nodes - holders.size
+      if (notBefore > 0)
+        return failed(lacking > 0 ? 'early' : 'tied', heard + 1, { count: countFigure(lacking) })
       // At the end of the round, the counter agrees with the number of rounds that the rumour took.
       const endTick = (Math.floor(heard / ticksPerRound) + 1) * ticksPerRound
       if (now < endTick) return { ...unmet('heard'), tick: endTick }

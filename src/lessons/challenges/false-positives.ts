@@ -157,8 +157,8 @@ function firstDeaths(played: ScenarioTrace, toTick: number): Change[] {
 }
 
 /**
- * With one slow link, make plain SWIM declare healthy members dead on the word of a node whose acks all
- * arrive late. With Lifeguard (Dadgar, Phillips and Currey 2018), that node lengthens its own timeouts first.
+ * Make plain SWIM declare healthy members dead on the word of one slow node, whose acks all arrive late. With
+ * Lifeguard (Dadgar, Phillips and Currey 2018), its suspicions last longer, because no other node confirms them.
  */
 export const lifeguard: Challenge = {
   name: 'lifeguard',
@@ -197,6 +197,7 @@ export const lifeguard: Challenge = {
         focus: member,
         story: { observer, rangeMs: rangeAround(attempt, faults[0].from, last.tick) },
         comparedWith: { scenario: { ...scenario, params: { ...scenario.params, ...LIFEGUARD } } },
+        isComparedSecond: true,
       })
     }
     const figures = { count: countFigure(deaths.length) }

@@ -117,26 +117,26 @@ export const reunion: Challenge = {
   },
 }
 
-/** Create a zombie. A node removes a dead member and then lists it as alive again, while it is still dead. */
+/** Create a zombie in spite of tombstones, by holding back an old list until its receiver has removed the dead member. */
 export const undead: Challenge = {
   name: 'undead',
   scenario: {
     protocol: 'heartbeats',
-    nodes: 10,
+    nodes: 6,
     seed: 7,
     params: {
       roundMs: 1000,
       ticksPerRound: 4,
       latencyMinTicks: 1,
       latencyMaxTicks: 2,
-      tFailMs: 12_000,
-      tCleanupMs: 12_000,
-      withhold: false,
+      tFailMs: 8000,
+      tCleanupMs: 16_000,
+      withhold: true,
     },
   },
   viewState: { view: 'graph' },
   startTick: 40,
-  roundsPerSecond: 4,
+  roundsPerSecond: 2,
   goal(attempt) {
     const { trace, now } = attempt
     for (const { tick, member, from, belief } of changesBetween(attempt, 0, now)) {
@@ -153,13 +153,12 @@ export const undead: Challenge = {
     const up = [...frameAt(trace, now).up]
     if (!up.includes(0)) return unmet('alive')
     if (up.filter(Boolean).length < 2) return failed('deserted')
-    const listingAt = (tick: number): Entry[] =>
-      entriesAt(attempt, tick).filter(({ member, belief }) => up[member] === 0 && belief === LIVE)
-    const listing = listingAt(now)
-    // A list that was sent in the last round may still arrive.
-    const node = (listing[0] ?? listingAt(Math.max(0, now - trace.ticksPerRound))[0])?.member
+    const holding = entriesAt(attempt, now).filter(
+      ({ member, belief }) => up[member] === 0 && belief !== REMOVED,
+    )
+    const node = holding[0]?.member
     if (node === undefined) return unmet('gone')
-    const count = listing.filter(({ member }) => member === node).length
+    const count = holding.filter(({ member }) => member === node).length
     return unmet('waiting', { node: nodeFigure(node), count: countFigure(count) })
   },
 }

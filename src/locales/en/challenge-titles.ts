@@ -3,13 +3,13 @@ import type { ByName } from '../types.ts'
 
 export const enChallengeTitles: ByName<{ readonly title: string }> = {
   liar: { title: 'Fool the monitor' },
-  buried: { title: 'Buried alive' },
+  buried: { title: 'A new timestamp that looks old' },
   last: { title: 'The last to know' },
-  quarrel: { title: 'Disagreement' },
-  undead: { title: 'The undead' },
+  quarrel: { title: 'One timestamp, two verdicts' },
+  undead: { title: 'Outlast the tombstone' },
   parted: { title: 'Permanent partition' },
-  reunion: { title: 'Just in time' },
-  lifeguard: { title: 'One slow link' },
+  reunion: { title: 'Dead, but not forgotten' },
+  lifeguard: { title: 'One slow node' },
   thrifty: { title: 'On a budget' },
   lossy: { title: 'A lossy network' },
 }

@@ -27,7 +27,8 @@ const TUNING = {
 export const enChallenges: ByName<ChallengeText> = {
   liar: {
     goal: 'n0 monitors all other nodes, and they accept its decisions. Make them believe that n5, and only n5, is dead. All nodes must keep running.',
-    hint: 'The monitor knows only the heartbeats that reach it. Which link do n5’s take? Cut it under “Break something”.',
+    hint: 'The monitor cannot see whether n5 is running. What is all that it knows about n5?',
+    solution: 'Under “Break something”, cut the link between n0 and n5, which n5’s heartbeats take.',
     why: 'All nodes take the monitor’s word, and the monitor cannot tell a crash from missing heartbeats. So one bad link between n5 and n0 misleads the whole cluster.',
     misses: {
       ...RULES,
@@ -40,7 +41,9 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   buried: {
     goal: 'Make all other nodes mark a running node stale. Use one action, and leave the processes and the network alone.',
-    hint: 'They rely on the timestamps that the node writes itself, and the timeout is 5 seconds. Under “Break something”, open the options beside the clock: a negative value sets it back.',
+    hint: 'The others check a timestamp that the node wrote itself. What could make a new one look old?',
+    solution:
+      'Set a node’s clock back by more than the timeout of 5 seconds. Under “Break something”, open the options beside the clock, and enter a negative value.',
     why: 'The others compare a node’s timestamps with their own clocks. If its clock is behind by more than the timeout, even its newest timestamp looks expired. It cannot be told from a dead node.',
     misses: {
       ...RULES,
@@ -55,11 +58,13 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   last: {
-    goal: 'n0 starts a rumour, and each node tells only its two neighbours in a ring. Make n7 the last to hear it. Left alone, n7 hears it in round 20.',
-    hint: 'Pause n7, or cut it off, until all others have heard. Then let it back in.',
+    goal: 'n0 starts a rumour, and each node tells only its two neighbours in a ring. Make n7 the last to hear it. Left alone, n7 has it after 21 rounds.',
+    hint: 'A ring has two ways to every node. Do the others need n7 to pass the rumour on?',
+    solution: 'Pause n7, or cut it off, until all others have heard. Then let it back in.',
     why: 'Gossip reaches the others without n7, because it goes both ways around the ring. The nodes keep repeating the rumour, so n7 still hears it once a message gets through.',
     misses: {
       ...RULES,
+      tied: 'n7 heard the rumour at the same moment as the last of the others. Start again, and keep it from n7 for longer.',
       early:
         'n7 heard the rumour while {count} of the others still lacked it. Start again, and keep it from n7 until they all have it.',
       waiting:
@@ -73,7 +78,8 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   quarrel: {
     goal: 'Make two nodes disagree about a third for 50 rounds: one believes it is alive, the other does not. Leave the processes and the network alone.',
-    hint: 'Two nodes with the same list may compare it with different clocks. Skew one, so that every timestamp looks over 5 seconds old to it.',
+    hint: 'Two nodes can hold the same timestamp and judge it differently. What does each compare it with?',
+    solution: 'Set one node’s clock more than 5 seconds ahead, so that every timestamp looks expired to it.',
     why: 'There is no vote: each node applies its own clock to its own list. To a node whose clock is far ahead, every timestamp looks expired. In the matrix, each row is one node’s list, and that node’s row stands out.',
     misses: {
       ...RULES,
@@ -86,21 +92,24 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   undead: {
-    goal: 'Make a node remove a dead one from its list, and later believe that it is alive again.',
-    hint: 'Here a node is removed as soon as it times out. Kill one: what do the other lists still contain then?',
-    why: 'Nodes time out at different moments. One that has removed the entry takes the old counter in another’s list for a new member. Waiting for T_cleanup, and not gossiping failed entries, prevents that.',
+    goal: 'These nodes mark a silent member stale after 8 seconds, stop sending its row, and remove it 8 seconds later. Still, make a node remove a dead one, and then list it as alive again.',
+    hint: 'A tombstone protects a node only until it is removed. Where could an old list wait for longer than that?',
+    solution:
+      'Kill a node, and pause another at once. Resume it after 20 rounds or more, when it reads the lists that were waiting.',
+    why: 'A list from just after the crash still had the dead node. It was read after the tombstone had been removed, so the old counter looked like a new member. T_cleanup must outlast the longest delay of a message.',
     misses: {
       ...RULES,
       alive: 'No node is dead. A paused or unreachable node does not count.',
-      deserted:
-        'It takes two survivors: one that removes the dead node, and one that still lists it. Start again.',
-      waiting: 'Nodes that still list {node} as alive: {count}. Play on.',
-      gone: 'No running node lists a dead one any more, so none can bring it back. Kill another, while the rest can gossip.',
+      deserted: 'It takes two survivors: one that sends an old list, and one that reads it. Start again.',
+      waiting: 'Running nodes that have yet to remove {node}: {count}. Play on.',
+      gone: 'No running node lists a dead one any more. Only an old list that has yet to be read can bring it back. If none is waiting, start again.',
     },
   },
   parted: {
     goal: 'Partition the network for a while. A minute after it heals, the halves must still not know each other.',
-    hint: 'No node probes a member that it has declared dead. Split the network until the halves have given each other up, then heal it. If leftover gossip reunites them, wait longer next time.',
+    hint: 'The halves reunite only if a message crosses. Which members does a node stop contacting, and when?',
+    solution:
+      'Split the network, and heal it after 50 rounds or more. Until then, leftover gossip to the dead may reunite the halves.',
     why: 'The partition lasted until each side had given the other up. These nodes do not probe dead members, and soon remove them. So nobody finds out that the network has healed.',
     misses: {
       ...RULES,
@@ -113,7 +122,9 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   reunion: {
     goal: 'These nodes keep trying to reach a dead member for 30 seconds. Partition the network until each half has declared the other dead. Within a minute after it heals, all must know each other again.',
-    hint: 'Declaring the other half dead takes about 10 rounds, and it is removed 30 rounds later. Split the network, and heal it in between.',
+    hint: 'A member is first declared dead, and later removed. In which of these states is it still called?',
+    solution:
+      'Declaring the other half dead takes about 10 rounds, and it is removed 30 rounds later. Split the network, and heal it in between.',
     why: 'As in Serf, a node tries to reconnect to the dead members that it remembers. One that hears of its own death refutes it with a higher incarnation number, and the halves merge.',
     misses: {
       ...RULES,
@@ -128,11 +139,13 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   lifeguard: {
     goal: 'With one action that only delays messages, get 5 running members declared dead within 30 seconds. Nodes with Lifeguard must withstand the same action.',
-    hint: 'A node that receives every ack too late declares the others dead. Under “Break something”, choose Cluster and open the latency’s options. Make all messages to one node take 5 to 15 rounds.',
+    hint: 'The accused need not be slow. What does a node conclude if all its acks arrive late?',
+    solution:
+      'Under “Break something”, choose Cluster and open the latency’s options. Make all messages to one node take 5 to 15 rounds.',
     withstood: 'Members declared dead: 5 without Lifeguard. With it, {count}, even a minute later.',
     tooMuch:
       'With Lifeguard, 5 members are declared dead too, at most a minute later. Start again and do less: one target node, and a delay under 20 rounds.',
-    why: 'The slow node gets its acks too late and suspects healthy members, and their refutations reach it too late as well. With Lifeguard it takes that as a sign of its own trouble, and waits longer.',
+    why: 'The slow node gets its acks too late and suspects healthy members, and their refutations reach it too late as well. With Lifeguard, a suspicion that no other node confirms lasts six times as long, so the refutations arrive in time.',
     misses: {
       ...RULES,
       forbidden: 'All nodes must keep running, and every message must arrive, only late. Start again.',
@@ -142,7 +155,9 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   thrifty: {
     goal: 'n5 fails in round 40. All others must detect it within 12 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
-    hint: 'Open the settings at the top. Longer rounds save the most: under “More: rounds, clocks”, set Round to 1 second. Then raise the fanout, and set the timeout just under the deadline.',
+    hint: 'Every message carries a whole list, and the timeout may use nearly all of the 12 seconds. How often does a node really need to send?',
+    solution:
+      'Open the settings at the top. Under “More: rounds, clocks”, set Round to 1 second. Then set the fanout to 3 and the timeout to 11 seconds.',
     soFar: 'So far: {bytes} a second from each node, {alarms}.',
     why: 'Bytes a second grow with fanout divided by round length. Longer rounds pay for a higher fanout, which spreads a heartbeat in few rounds, so a timeout just under the deadline is safe.',
     misses: {
@@ -156,7 +171,9 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   lossy: {
     goal: 'Lose 20% of all messages for 25 seconds, without a single false positive. You may change the settings, but T_fail may be at most 5 seconds.',
-    hint: 'Open the settings at the top, and raise the fanout and the timeout. Set “Loss from the start” there too.',
+    hint: 'A false positive needs every path of a new timestamp to fail. What gives it more paths, or more time?',
+    solution:
+      'Open the settings at the top. Set the fanout to 2, the timeout to 5 seconds and “Loss from the start” to 20%.',
     why: 'A false positive needs every path of a fresh timestamp to fail for the whole of T_fail. A higher fanout and a longer timeout each add paths, so that becomes very unlikely.',
     misses: {
       ...RULES,

@@ -33,6 +33,8 @@ export interface Comparison extends Difference {
   readonly both: boolean
   /** Whether to show only the two pictures, without controls, figures or marks of difference. */
   readonly brief?: true
+  /** Whether a brief comparison shows the comparison run second. By default it is the earlier run, and comes first. */
+  readonly second?: true
 }
 
 const MAX_CHANGES = 100
@@ -49,7 +51,7 @@ export function readComparison(
   registry: Registry,
 ): Comparison | null {
   if (!isRecord(raw)) return null
-  const { name, value, changes, without, also, both, brief } = raw
+  const { name, value, changes, without, also, both, brief, second } = raw
   // The original link format held a single change.
   const isOld = typeof name === 'string'
   if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
@@ -59,6 +61,7 @@ export function readComparison(
     also: readActions(also, registry),
     both: both !== false,
     ...(brief === true && { brief }),
+    ...(second === true && { second }),
   }
 }
 

@@ -37,7 +37,15 @@ export function CompareView({ run: handle, hasPanel }: Props) {
   )
   if (otherRun && comparison?.brief) {
     const names = lessonNames(run, otherRun, comparison, t)
-    return <SideBySide run={run} otherRun={otherRun} view={view} fullNames={names} />
+    return (
+      <SideBySide
+        run={run}
+        otherRun={otherRun}
+        view={view}
+        fullNames={names}
+        isOtherFirst={!comparison.second}
+      />
+    )
   }
   const showsBoth = otherRun !== null && comparison !== null && pairing !== null && !isChoosing
   return (

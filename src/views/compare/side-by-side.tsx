@@ -26,12 +26,20 @@ interface Props {
   readonly otherRun: RunHandle
   readonly view: View
   readonly fullNames: RunNames
-  /** A lesson has none: its text has the figures, and the comparison run is the earlier one and comes first. */
+  /** A lesson has none, because its text has the figures. */
   readonly pairing?: Pairing
+  readonly isOtherFirst?: boolean
 }
 
 /** Shows the two pictures. A narrow screen has room for one, and a switch. */
-export function SideBySide({ run: handle, otherRun: otherHandle, view, fullNames, pairing }: Props) {
+export function SideBySide({
+  run: handle,
+  otherRun: otherHandle,
+  view,
+  fullNames,
+  pairing,
+  isOtherFirst,
+}: Props) {
   const run = useLive(handle)
   const otherRun = useLive(otherHandle)
   const t = useMessages()
@@ -54,7 +62,7 @@ export function SideBySide({ run: handle, otherRun: otherHandle, view, fullNames
       data-narrated={narrated}
       aria-busy={!areInSync(run, otherRun)}
     >
-      {(form === 'lesson' ? [there, here] : [here, there]).map((linked) => {
+      {(isOtherFirst ? [there, here] : [here, there]).map((linked) => {
         const { side } = linked
         const index = side === 'here' ? 0 : 1
         const [own, other] = side === 'here' ? [run, otherRun] : [otherRun, run]
