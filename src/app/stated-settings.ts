@@ -1,10 +1,9 @@
-/** The settings that an experiment or a lesson must state, so that its result can be repeated in the playground. */
+/** The settings that an experiment must state, so that its result can be repeated in the playground. */
 
 import type { Messages } from '../locales/index.ts'
-import { LOSS, steadyLoss } from '../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
 import { defaultOf, type Parameter, valueIn } from '../sim/core/parameters/parameter.ts'
-import { DEFAULT_SEED, type Registry, type Scenario, withoutDefaults } from '../sim/core/scenario.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../sim/core/scenario.ts'
 import { describeSetting, settingLabel } from '../views/compare/describe-change.ts'
 import { isTickDuration } from '../views/fields/rounds-input.ts'
 import { initialScenarioOf } from './playground/controls/changes.ts'
@@ -43,23 +42,4 @@ export function describeField(
   return isTickDuration(parameter)
     ? t.compare.is(settingLabel(name, t), t.settings.rounds(Number(value) / scenario.params.ticksPerRound))
     : describeSetting({ name, value }, scenario, registry, t)
-}
-
-/** States one run's protocol and size, and each setting in which it differs from the playground. */
-export function describeRunSettings(scenario: Scenario, registry: Registry, t: Messages): string {
-  const { protocol, nodes, seed } = scenario
-  const loss = steadyLoss(scenario)
-  const cluster = {
-    protocol,
-    nodes,
-    ...(seed !== DEFAULT_SEED && { seed }),
-    ...(loss > 0 && { [LOSS.name]: loss }),
-  }
-  const changesOf = changesFromOpening(protocol, registry)
-  return [
-    ...Object.entries(cluster).map(([name, value]) =>
-      describeSetting({ name, value }, scenario, registry, t),
-    ),
-    ...changesOf(scenario).map((parameter) => describeField(parameter, scenario, registry, t)),
-  ].join(' · ')
 }

@@ -42,11 +42,13 @@ export interface QuestionText {
   readonly events?: readonly string[]
   /** Only for a number: the misconceptions of the teacher's notes, worded for the student who has one. */
   readonly mistakes?: readonly string[]
-  /** Only for a number: how to work it out, for a wrong guess that none of the `mistakes` explains. */
+  /** Only for a number or a curve: how to work it out, for a wrong guess that none of the `mistakes` explains. */
   readonly hint?: string
   /** The result of the run. */
   readonly happened: string
-  /** The explanation, in at most sixty words. */
+  /** What to see in the answer's picture. It is required if that is not in the view in which the run played. */
+  readonly picture?: string
+  /** The explanation, in at most sixty words. The exported quiz has it too, so it must not point at the picture. */
   readonly why: string
   /** Author and year. */
   readonly source: string

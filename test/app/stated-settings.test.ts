@@ -8,14 +8,12 @@ import {
   draftToScenario,
   settingsDraftOf,
 } from '../../src/app/playground/settings/settings-draft.ts'
-import { describeRunSettings } from '../../src/app/stated-settings.ts'
-import { LESSONS } from '../../src/lessons/registry.ts'
+import { changesFromOpening } from '../../src/app/stated-settings.ts'
 import { en } from '../../src/locales/en.ts'
 import { choiceLabel } from '../../src/locales/label.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { OPENING } from '../../src/session/opening.ts'
 import { defaultScenario } from '../../src/session/session.ts'
-import { isSteady } from '../../src/sim/core/actions/steady-loss.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { isTickDuration, nearestTick } from '../../src/views/fields/rounds-input.ts'
 import { openLocalRun } from '../support/open-run.ts'
@@ -91,24 +89,13 @@ describe.each([en, zh])('in $language, the playground’s opening settings and t
       expect(await rebuild(stated, axes, t), stated).toEqual(scenario)
     }
   })
-
-  test.each(LESSONS)('every scenario of the lesson $name, apart from its faults', async ({ load }) => {
-    const [{ questions }] = await load()
-    for (const question of questions) {
-      const scenario = scenarioOf(question.scenario)
-      const stated = describeRunSettings(scenario, registry, t)
-      expect(await rebuild(stated, {}, t), stated).toEqual({
-        ...scenario,
-        actions: scenario.actions.filter(isSteady),
-      })
-    }
-  })
 })
 
 test('a setting that the playground has too, or that follows a stated one, is left out', () => {
-  const stated = (scenario) => ascii(describeRunSettings(scenario, registry, en))
-  expect(stated(defaultScenario(registry))).toBe('Protocol: timestamps · Nodes: 12')
-  expect(stated(scenarioOf({ protocol: 'swim', nodes: 6 }))).toBe('Protocol: SWIM · Nodes: 6 · Round: 1 s')
+  const changed = (scenario) =>
+    changesFromOpening(scenario.protocol, registry)(scenario).map(({ name }) => name)
+  expect(changed(defaultScenario(registry))).toEqual([])
+  expect(changed(scenarioOf({ protocol: 'swim', nodes: 6 }))).toEqual(['roundMs'])
 })
 
 test('an experiment says which cells a setting belongs to, and leaves a preset’s settings to its name', () => {

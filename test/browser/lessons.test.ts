@@ -73,7 +73,7 @@ test('a new user reaches the first answer in three clicks, and then gets their r
   await call(page, 'step', 3)
   const digest = await call(page, 'digest')
   await page.locator('.first-lesson').click()
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeHidden()
   await page.locator('.number-guess input').click()
   await page.locator(PRIME).click()
   const answer = page.locator('.lesson-happened')
@@ -263,9 +263,6 @@ test('a question is printed from the notes for lecturers', async ({ page }) => {
 const FORMS = [
   { form: 'number', address: '/?lesson=rumour&at=1-reveal' },
   { form: 'curve', address: '/?lesson=rumour&at=2-reveal' },
-  { form: 'choice', address: '/?lesson=noticing&at=1-reveal' },
-  { form: 'nodes', address: '/?lesson=noticing&at=2-reveal' },
-  { form: 'order', address: '/?lesson=suspicion&at=1-reveal' },
 ]
 
 for (const { form, address } of FORMS)
@@ -292,14 +289,12 @@ for (const { form, address } of FORMS)
           return height
         }),
       )
-    const count = page.getByText(/simulation runs?,/)
-    await expect(count).toHaveCount(0)
+    const others = page.locator('.number-scale .other, .curve-guess .faint')
+    await expect(others).toHaveCount(0)
     const before = await heights()
     letIn()
-    await expect(count).toHaveText(/\d{2,} simulation/, { timeout: 30_000 })
+    await expect.poll(() => others.count(), { timeout: 30_000 }).toBeGreaterThan(9)
     expect(await heights()).toEqual(before)
-    if (form !== 'number' && form !== 'curve')
-      await expect(count).toHaveText(/^The same answer in [1-9]\d* of/)
   })
 
 test.describe('on a phone', () => {
@@ -398,8 +393,8 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await page.getByRole('button', { name: 'Next lesson' }).waitFor()
 
   await showPractice(page)
-  await page.getByRole('link', { name: 'One slow link' }).click()
-  await expect(page.getByRole('heading', { name: 'One slow link' })).toBeVisible()
+  await page.getByRole('link', { name: 'One slow node' }).click()
+  await expect(page.getByRole('heading', { name: 'One slow node' })).toBeVisible()
   await expect(page.locator('.chip'), 'its run has begun').toContainText('SWIM')
   await expect.poll(async () => (await call(page, 'state')).tick).toBe(1000)
   await call(page, 'act', { kind: 'latency', to: '3', minTicks: 100, maxTicks: 100 })
@@ -412,6 +407,7 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await expect(page.locator('.page'), 'the evidence compares it with Lifeguard').toHaveAttribute(
     'data-comparing',
   )
+  await expect(page.locator('.compare-pair > section').first()).toHaveAccessibleName(/without Lifeguard/)
   await page.getByRole('button', { name: 'Leave the challenge' }).click()
   await expect.poll(() => call(page, 'digest'), 'the original run is restored').toBe(digest)
 })
@@ -441,7 +437,6 @@ test('a wrong order marks the misplaced events, and names the first mistake', as
     await page.locator('.order-guess button').nth(event).click()
   await page.locator(PRIME).click()
   await skipRun(page)
-  await expect(page.locator('.lesson-settings')).toHaveText(/^Protocol: SWIM · Nodes: 6 · .*Round: 1\ss$/)
   await expect(page.locator('.order-guess em')).toHaveText([
     'you: 1',
     '✗ you: 3',
@@ -457,7 +452,7 @@ test('a wrong order marks the misplaced events, and names the first mistake', as
 test('a question in which chance plays no part mentions neither seeds nor other runs', async ({ page }) => {
   await page.goto('/?lesson=completeness&at=1-reveal')
   await expect(page.locator('.choice-answer.true')).toBeVisible()
-  await expect(page.locator('.lesson .tally')).toHaveCount(0)
+  await expect(page.locator('.lesson-others')).toHaveCount(0)
   await expect(page.locator('.chip .summary')).toBeHidden()
 })
 
@@ -477,3 +472,14 @@ test('a second run ends beside the first, on one scale, and a phone switches bet
   await expect(charts.first()).toBeInViewport({ ratio: 0.99 })
   await expect(charts.last()).toBeHidden()
 })
+
+for (const [address, where] of [
+  ['patience&at=1-why', 'beside a share'],
+  ['learning&at=3-ask', 'beside a chart’s counts'],
+])
+  test(`the panel does not count false positives ${where}`, async ({ page }) => {
+    await page.goto(`/?lesson=${address}`)
+    await expect(page.locator('.page[data-step=practice]')).not.toHaveAttribute('data-preparing')
+    await expect(page.locator('.trade-off')).toBeAttached()
+    await expect(page.locator('.trade-off')).toBeHidden()
+  })

@@ -1,4 +1,4 @@
-/** On a phone every question is read, answered and resolved below its picture, without scrolling. */
+/** On a phone every question is read, answered and resolved below its picture, without scrolling. On a laptop the explanation fits too. */
 import type { Locator } from '@playwright/test'
 import { fillFigures } from '../../src/lessons/lesson-text.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
@@ -10,6 +10,13 @@ import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 import { outcomeOf } from './lesson-outcome.ts'
 
 const INPUTS = '.choice-answer, .nodes-guess button:enabled, .number-guess input, .drawing'
+/** The student's answer and the right one. A number's or a curve's right one is in the result. */
+const BOTH_ANSWERS = [
+  '.choice-answer:is(.true, [data-wrong=true])',
+  '.nodes-guess :is(.true, [aria-pressed=true])',
+  '.lesson-happened:has(+ :is(.number-guess, .curve-guess))',
+  '.lesson-place output',
+].join()
 
 /** Expects that the elements are on the screen from top to bottom, with nothing over them. */
 async function expectInSight(elements: Locator): Promise<void> {
@@ -92,7 +99,7 @@ for (const language of LANGUAGES)
           await expect.poll(() => illegibleTexts(page)).toEqual([])
 
           await prime.tap()
-          await expectInSight(stage.or(page.locator('.lesson-why h3')))
+          await expectInSight(stage.or(page.locator(BOTH_ANSWERS)).or(page.locator('.lesson-why h3')))
           await expect(page.locator('.lesson-why')).toContainText(text.why)
           // The sliders add a row to the header.
           if (!offersSliders) expect(await stage.boundingBox(), 'with the explanation').toEqual(box)
@@ -100,3 +107,30 @@ for (const language of LANGUAGES)
         }
       })
   })
+
+test.describe('at 1366×650', () => {
+  test.use({ viewport: { width: 1366, height: 650 } })
+
+  for (const [{ name, load }, language] of combinations(LESSONS, LANGUAGES))
+    test(`"${name}" keeps both answers above the whole explanation in ${language}`, async ({ page }) => {
+      const [{ questions }] = await load()
+      const prime = page.locator('.lesson-foot .prime')
+      const skip = page.locator('.lesson-foot:has([role=status]) .quiet')
+      const result = page.locator('.lesson-happened')
+      await page.goto(`/?lesson=${name}&locale=${language}`)
+      await waitForTypeface(page)
+      for (const [at, { form }] of questions.entries()) {
+        if (at > 0) await prime.click()
+        await page.locator('.lesson-scene').waitFor()
+        await expect(page.locator('.transport button:visible')).toHaveCount(0)
+        const inputs = page.locator(INPUTS)
+        for (const input of form.kind === 'order' ? await inputs.all() : [inputs.last()]) await input.click()
+        await prime.click()
+        await expect(skip.or(result)).toBeVisible()
+        await skip.evaluateAll(([button]: HTMLElement[]) => button?.click())
+        await result.waitFor()
+        await prime.click()
+        await expectInSight(page.locator(`${BOTH_ANSWERS}, .lesson-why h3, .lesson-why h3 + p`))
+      }
+    })
+})

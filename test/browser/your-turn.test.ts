@@ -179,7 +179,7 @@ test('the slider finds the pause, and the answer to the task before it is kept',
 
 test('a lesson leads on to its challenge, which the first move solves', async ({ page }) => {
   await openPage(page, '/?lesson=zombies&at=2-why')
-  for (const name of ['Continue', 'The undead']) await button(page, name).click()
+  for (const name of ['Continue', 'Outlast the tombstone']) await button(page, name).click()
   await expect(page.locator('.position b')).toHaveText('round 10')
   await page.locator('.graph-node[data-node="3"]').click()
   await button(page, 'Kill n3').click()
@@ -204,7 +204,7 @@ test('fault options do not carry over to the next challenge', async ({ page }) =
   await field.press('Enter')
   await expect(page.locator('.lesson')).toContainText('Play on')
   await showPractice(page)
-  await page.getByRole('link', { name: 'Disagreement' }).click()
+  await page.getByRole('link', { name: 'One timestamp, two verdicts' }).click()
   await expect(page.locator('.position b')).toHaveText('round 20')
   await page.getByRole('button', { name: 'Break something' }).click()
   await expect(clock.locator('.name')).toHaveText(original)

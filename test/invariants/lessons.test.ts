@@ -43,9 +43,11 @@ for (const { name, load } of LESSONS)
         expect(holds(question, scenario)).toBe(true)
       })
 
-      const { form, claim, isAboutThisRun } = question
+      const { form, claim } = question
+      // That question says who sends first, which another seed changes.
+      const isAboutThisRun = name === 'averaging' && at === 0
       if (form.kind === 'choice' && minPercent > 0 && !isAboutThisRun)
-        slowTest(`shows other seeds for question ${at + 1} only because they agree on one choice`, () => {
+        slowTest(`has only one choice for question ${at + 1} that its claim allows`, () => {
           const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
           const tick = question.end(played) ?? 0
           const figures = question.figures(played, tick)

@@ -19,6 +19,7 @@ import {
   type AnswerSheet,
   earlierAnswers,
   earlierPractice,
+  hasPractised,
   recordPractice,
   storedPractice,
   storedPracticeVersion,
@@ -37,7 +38,7 @@ interface Props extends RunProps {
   readonly texts: LessonText
   readonly session: LessonSession
   readonly sheet: AnswerSheet
-  finish(): void
+  finish(hasAnswered: boolean): void
   /** What the summary shows under its heading, once the lesson is finished. */
   readonly ending: ReactNode
 }
@@ -144,7 +145,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
             result={practiceResult}
             version={version}
             record={(result) => recordPractice(sheet, result)}
-            finish={finish}
+            finish={() => finish(!isPresented && hasPractised(practiceResult))}
           />
         </>
       )}
@@ -249,17 +250,18 @@ function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) 
     // A screen reader has read the card already, and may not read it again for the explanation.
     const target = card.current?.querySelector<HTMLElement>('.lesson-why[tabindex]') ?? card.current
     target?.focus({ preventScroll: true })
-    const why = card.current?.querySelector('.next-steps .prime, .lesson-why')
-    if (why) readFrom(why, why)
-    else {
-      card.current?.closest('.panel')?.scrollTo({ top: 0 })
-      // On a phone the question is below the graph, and the student needs to see the graph now.
-      window.scrollTo({ top: 0 })
-      readFrom(
-        card.current?.querySelector('.lesson-happened, ol.order-guess, p:has(+ .lesson-answer)'),
-        card.current?.querySelector('.lesson-reply, .past ~ .number-guess'),
-      )
-    }
+    const find = (selectors: string) => card.current?.querySelector(selectors)
+    const way = find('.next-steps .prime, .next-steps .lesson-why, .lesson-stop .lesson-why')
+    if (way) return readFrom(way, way)
+    card.current?.closest('.panel')?.scrollTo({ top: 0 })
+    // On a phone the question is below the graph, and the student needs to see the graph now.
+    window.scrollTo({ top: 0 })
+    // With the explanation, the choices say what happened, and a phone needs the room.
+    const choices = find('.past ~ .choice-guess:has(~ .lesson-why)')
+    readFrom(
+      choices ?? find('.lesson-happened, ol.order-guess, p:has(+ .lesson-answer)'),
+      choices ?? find('.lesson-reply, .past ~ .number-guess'),
+    )
   }, [card])
   return null
 }

@@ -20,8 +20,11 @@ export interface LessonSession extends Watched<LessonState> {
   back(): void
   /** Returns whether all questions are done. */
   isOver(): boolean
-  /** Ends the closing exercise. A run that the student has changed stays. Otherwise the lesson's final picture returns. */
-  finish(): void
+  /**
+   * Ends the closing exercise. Its run stays if the student has changed it or answered, because the summary then speaks
+   * of that run. Otherwise the lesson's final picture returns.
+   */
+  finish(hasAnswered?: boolean): void
   /** Switches between classroom mode and single-student mode. */
   setInClass(inClass: boolean): void
   /** Reloads the run and the view state of the current phase. */
@@ -59,9 +62,13 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
     void nav.show()
   }
   let hasOwnResult = false
-  const finish = (): void => {
+  const finish = (hasAnswered = false): void => {
     options.onFinish?.()
-    hasOwnResult = currentQuestion() === null && !context.isRunLoaded() && !nav.isLoading()
+    const isUnchanged = context.isRunLoaded()
+    hasOwnResult = currentQuestion() === null && !nav.isLoading() && (hasAnswered || !isUnchanged)
+    const { check } = lesson.practice
+    // The student may have answered without playing as far as the answer.
+    if (hasOwnResult && isUnchanged && check) void run.player.seek(check.lastRound * run.trace.ticksPerRound)
     const finished = {
       question: lesson.questions.length,
       isFinished: true,

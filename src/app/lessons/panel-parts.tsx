@@ -1,10 +1,9 @@
 /** Parts that the lesson, challenge and task panels share. */
 
 import { useLive, useRun, useViewState } from '../../model/use-run.ts'
-import type { RunHandle, RunProps } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
-import { useMessages } from '../../ui/messages.ts'
 import { NodeControls, NodeData, NodeList } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps extends RunProps {
@@ -41,21 +40,12 @@ export function SelectedNodePanel({ run }: RunProps) {
   )
 }
 
-function useHasLists(run: RunHandle): boolean {
-  const isPresented = useViewState(run, (viewState) => viewState.present)
-  return useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol)) && !isPresented
-}
-
-/** The texts speak of tables, for which the graph may have no room. This says how to read one. */
-export function ListHint({ run }: RunProps) {
-  const { lessons } = useMessages()
-  return useHasLists(run) && <p className="note lesson-tables">{lessons.tables}</p>
-}
-
+/** The texts speak of tables, for which the graph may have no room. */
 export function SelectedList({ run: handle }: RunProps) {
   const run = useLive(handle)
-  const selected = useViewState(run, (viewState) => viewState.selected)
-  if (!useHasLists(run) || selected === null) return null
+  const { selected, present } = useViewState(run, (viewState) => viewState)
+  const hasLists = useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol))
+  if (!hasLists || present || selected === null) return null
   return (
     <section className="node-list">
       <NodeList run={run} node={selected} />

@@ -1,6 +1,6 @@
 /** One question of a lesson in all its phases: the guess, the run, the result and the explanation. */
 
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { fillFigures, keepUnits, type QuestionText } from '../../lessons/lesson-text.ts'
 import { useLive } from '../../model/use-run.ts'
@@ -10,7 +10,6 @@ import { readScenario } from '../../sim/core/scenario.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { describeRunSettings } from '../stated-settings.ts'
 import { describeEarlierAnswer } from './answers.ts'
 import type { StoredAnswer } from './course/answered.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
@@ -21,8 +20,7 @@ import { NumberGuess } from './guess/number-guess.tsx'
 import { OrderGuess } from './guess/order-guess.tsx'
 import { MoreBelow, readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
-import { type LessonState, parseScenario, phasesOf } from './lesson-state.ts'
-import { ListHint } from './panel-parts.tsx'
+import { type LessonState, phasesOf } from './lesson-state.ts'
 
 interface Props extends RunProps {
   readonly question: Question
@@ -78,13 +76,6 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
       {isOver && result?.didHappen === false && (
         <p className="lesson-happened">{keepUnits(lessons.didNotHappen(question.lastRound))}</p>
       )}
-      {phase === 'why' && texts.why !== '' && (
-        <div className="lesson-why" tabIndex={-1}>
-          <h3>{lessons.because}</h3>
-          <p>{texts.why}</p>
-          {texts.source !== '' && <p className="note">{lessons.source(texts.source)}</p>}
-        </div>
-      )}
       {phase === 'ask' && inClass ? <p className="lesson-hands">{lessons.hands}</p> : null}
       <GuessInput
         run={run}
@@ -98,14 +89,20 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
         others={others}
         change={phase === 'ask' ? session.guess : null}
       />
-      {showsOthers && <OtherRunsNote form={question.form} answer={outcome?.answer} others={others} />}
+      {showsOthers && <p className="note lesson-others">{lessons.others}</p>}
+      {isOver && texts.picture && <p className="note lesson-picture">{texts.picture}</p>}
+      {phase === 'why' && texts.why !== '' && (
+        <div className="lesson-why" tabIndex={-1}>
+          <h3>{lessons.because}</h3>
+          <p>{texts.why}</p>
+          {texts.source !== '' && <p className="note">{lessons.source(texts.source)}</p>}
+        </div>
+      )}
       {isOver && earlier && (
         <p className="note">
           {describeEarlierAnswer(question, texts, earlier, messages).join(messages.steps.space)}
         </p>
       )}
-      {isOver && !question.logs && <SettingsNote run={handle} question={question} />}
-      {phase === 'ask' && !hasRead && <ListHint run={run} />}
       <PhaseButtons
         // Remount, so that a click meant for one phase's button cannot hit the next phase's.
         key={phase}
@@ -118,16 +115,6 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
       />
     </>
   )
-}
-
-/** What it takes to get the same result in the playground. */
-function SettingsNote({ run, question }: Pick<Props, 'run' | 'question'>) {
-  const t = useMessages()
-  const text = useMemo(
-    () => describeRunSettings(parseScenario(question, run), run.registry, t),
-    [run, question, t],
-  )
-  return <p className="note lesson-settings">{text}</p>
 }
 
 /** Returns the partial answer at the displayed frame, or null if the question has none. */
@@ -215,30 +202,10 @@ function PhaseButtons({
 /** The number of runs with other seeds. */
 const OTHER_RUNS = 100
 
-/** Returns whether other seeds may give another answer, and so are worth showing. */
-function dependsOnChance({ claim, accepted, isAboutThisRun }: Question): boolean {
-  const isCertain = claim.minPercent === 100 && accepted === undefined
-  return claim.minPercent > 0 && !isCertain && !isAboutThisRun
-}
-
-interface OtherRunsProps extends Pick<GuessProps, 'form' | 'others'> {
-  readonly answer: Answer | undefined
-}
-
-/**
- * Numbers and curves draw the other runs. For the other forms, this sentence sums them up. It reserves its full size,
- * so that no button moves under a finger as the runs finish.
- */
-function OtherRunsNote({ form, answer, others }: OtherRunsProps) {
-  const { lessons } = useMessages()
-  const describe = (same: number, count: number): string =>
-    form.kind === 'number' || form.kind === 'curve' ? lessons.others(count) : lessons.sameAnswer(same, count)
-  const same = others.filter((other) => other.join() === answer?.join())
-  return (
-    <p className="note tally" data-longest={describe(OTHER_RUNS, OTHER_RUNS)}>
-      <span>{others.length > 0 && describe(same.length, others.length)}</span>
-    </p>
-  )
+/** Returns whether other seeds give other numbers or curves, which are drawn beside this run's. */
+function dependsOnChance({ claim, form, accepted }: Question): boolean {
+  // A custom lesson claims nothing about other seeds.
+  return claim.minPercent > 0 && (form.kind === 'curve' || accepted !== undefined)
 }
 
 /** Runs the question with other seeds while `isEnabled`, and returns their answers as they arrive. */

@@ -174,7 +174,6 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   learnt: 'What you have learnt',
   nextLesson: 'Next lesson',
   toYourRun: 'Back to your run',
-  tables: 'Select a node to read its whole table below.',
   hands: 'Raise your hands: who expects what?',
   away: 'This is not the lesson’s run. Look around as long as you like.',
   comeBack: 'Back to the lesson',
@@ -183,10 +182,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   source: (source: string): string => `Source: ${source}`,
   you: 'you',
   thisRun: 'this run',
-  others: (count: number): string =>
-    `${number(count)} simulation ${plural(count, 'run, with', 'runs, each with')} another random seed`,
-  sameAnswer: (same: number, count: number): string =>
-    `The same answer in ${number(same)} of ${number(count)} simulation ${plural(count, 'run, with', 'runs, each with')} another random seed`,
+  others: 'Grey: the same question, run with other random seeds.',
   youSaid: (answer: string): string => `You said ${answer}.`,
   verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
   tooHigh: 'It is too high.',
@@ -216,6 +212,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
         ? `Reached in round ${number(round)}.`
         : `Reached in round ${number(round)}, with ${number(actions)} ${plural(actions, 'action', 'actions')}.`,
     hint: 'A hint',
+    solution: 'A solution',
     again: 'Start again',
   },
   slider: 'Your prediction',
@@ -233,6 +230,11 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
       `after round ${number(round)}: ${number(nodes)} ${plural(nodes, 'node', 'nodes')}`,
     rounds: 'rounds',
     hint: 'Draw here',
+    close: 'Your curve is close enough.',
+    differs: (nodes: number, guessed: number | null, actual: number): string =>
+      guessed === null
+        ? `Your curve never reaches ${number(nodes)} nodes. The run did in round ${number(actual)}.`
+        : `Your curve reaches ${number(nodes)} nodes in round ${number(guessed)}. The run did in round ${number(actual)}.`,
     happened: (points: readonly string[]): string => `What happened: ${points.join('; ')}.`,
   },
 })

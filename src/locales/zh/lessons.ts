@@ -168,7 +168,6 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   learnt: '本课小结',
   nextLesson: '下一课',
   toYourRun: '回到你的运行',
-  tables: '选中节点，可在下方查看它的整张表。',
   hands: '请举手表决。',
   away: '这不是本课的运行。你可以随意看看。',
   comeBack: '回到本课',
@@ -177,8 +176,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   source: (source) => `来源：${source}`,
   you: '你',
   thisRun: '本次运行',
-  others: (count) => `另外 ${number(count)} 次模拟运行，随机种子各不相同`,
-  sameAnswer: (same, count) => `换用其他随机种子模拟 ${number(count)} 次，其中 ${number(same)} 次答案相同`,
+  others: '灰色：换用其他随机种子运行的结果。',
   youSaid: (answer) => `你的预测：${answer}。`,
   verdicts: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
   tooHigh: '偏大了。',
@@ -206,6 +204,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     won: (round, actions) =>
       `第 ${number(round)} 轮达成${actions === 0 ? '' : `，用了 ${number(actions)} 个操作`}。`,
     hint: '提示',
+    solution: '一种解法',
     again: '重新开始',
   },
   slider: '你的预测',
@@ -222,6 +221,11 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     at: (round, nodes) => `第 ${number(round)} 轮之后：${number(nodes)} 个节点`,
     rounds: '轮次',
     hint: '在这里画',
+    close: '你画的曲线足够接近。',
+    differs: (nodes, guessed, actual) =>
+      guessed === null
+        ? `你的曲线始终没到 ${number(nodes)} 个节点，实际在第 ${number(actual)} 轮达到。`
+        : `你的曲线在第 ${number(guessed)} 轮达到 ${number(nodes)} 个节点，实际是第 ${number(actual)} 轮。`,
     happened: (points) => `实际情况：${points.join('；')}。`,
   },
 })

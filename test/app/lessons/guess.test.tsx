@@ -24,3 +24,32 @@ test.each([
     expect(before).toContain(instruction)
   },
 )
+
+const RUN = [1, 2, 4, 8, 14, 25, 38, 50, 55, 59, 62, 64]
+const drawn = (height) => Array.from({ length: 41 }, (_, round) => Math.min(64, Math.round(height(round))))
+
+test.each([
+  ['the run’s own', (round) => RUN[round] ?? 64, 'Your curve is close enough.'],
+  ['a little late', (round) => RUN[Math.max(0, round - 2)] ?? 64, 'Your curve is close enough.'],
+  [
+    'a line across the chart',
+    (round) => 1 + 1.6 * round,
+    'Your curve reaches 32 nodes in round 20. The run did in round 6.',
+  ],
+  [
+    'a leap',
+    (round) => (round > 0 ? 64 : 1),
+    'Your curve reaches 32 nodes in round 1. The run did in round 6.',
+  ],
+  [
+    'a long tail',
+    (round) => Math.min(RUN[round] ?? 64, 33 + round),
+    'Your curve reaches 58 nodes in round 25. The run did in round 9.',
+  ],
+  ['too low', () => 10, 'Your curve never reaches 32 nodes. The run did in round 6.'],
+])('a curve that is %s gets a verdict, and the hint if it is wrong', (_, height, verdict) => {
+  const props = { ...ASKED, texts: { hint: 'It doubles.' }, guess: drawn(height), truth: RUN, change: null }
+  const markup = markupOf(<CurveGuess {...props} form={{ rounds: 40, nodes: 64 }} isOver />, t)
+  expect(markup).toContain(verdict)
+  expect(markup.includes('It doubles.')).toBe(verdict !== t.lessons.curve.close)
+})

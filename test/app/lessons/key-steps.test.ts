@@ -49,10 +49,10 @@ async function playThrough({ run, session }) {
 
 /** For each question, what the caption says at each stop. Null stands for an end without a spotlight. */
 const STOPS = {
-  noticing: [['they mark it stale'], ['n3 marks it stale', null]],
+  noticing: [['they mark it stale'], [null]],
   growing: [[null], ['stale', null]],
   watchman: [[null]],
-  completeness: [['n4 marks it dead', null], [null], ['n3 marks it dead']],
+  completeness: [['n4 marks it dead', null], [null], [null]],
   pause: [['n5 marks them stale']],
   clock: [['they mark it stale'], ['they mark it stale']],
   zombies: [['marks it alive', null]],

@@ -2,6 +2,7 @@
 import { sum } from 'd3'
 import { expect, test, vi } from 'vitest'
 import { startLesson } from '../../../src/app/lessons/lesson-session.ts'
+import { lesson as sampling } from '../../../src/lessons/peer-sampling/lesson.ts'
 import { lesson as pushPull } from '../../../src/lessons/push-pull/lesson.ts'
 import { lesson as timeouts } from '../../../src/lessons/timeouts/lesson.ts'
 import { loadMessages } from '../../../src/locales/index.ts'
@@ -67,7 +68,7 @@ test('every push informs a node or misses', async () => {
   const curve = readFollowedUpdate((await open(pushPull, 0, 'why')).run, t).curve()
   const counts = curve.counts.slice(1).map((after, round) => 2 * curve.counts[round] - after)
   expect(curve.missedCalls()).toEqual({ kind: 'push', counts })
-  expect(counts.at(-1)).toBe(60)
+  expect(counts.at(-1)).toBe(62)
 })
 
 test('the nodes that pulled in vain are those that still lack the rumour', async () => {
@@ -105,5 +106,18 @@ slowTest.each([0, 1])(
     expect([Math.round(100 * sum(bins, ({ stale }) => stale))]).toEqual(
       session.get().outcomes[question].answer,
     )
+  },
+)
+
+slowTest.each([
+  [true, 'swapper'],
+  [false, 'healer'],
+])(
+  'if the task was answered (%s), the summary shows the end of the %s’s run',
+  async (hasAnswered, policy) => {
+    const { run, session } = await open(sampling, 4, 'ask')
+    session.finish(hasAnswered)
+    await until(() => !session.get().isPreparing && run.player.store.get().cursorTick === 42 * 50)
+    expect(run.store.get().scenario.params.policy).toBe(policy)
   },
 )

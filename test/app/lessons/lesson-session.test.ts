@@ -81,7 +81,8 @@ describe('a lesson', () => {
 
   test('keeps the focus on the member that it asks about when the answer marks another', async () => {
     const { run } = openSmallRun()
-    const session = startLesson(run, { ...noticing, questions: noticing.questions.slice(1) }, names)
+    const marksN3 = { ...noticing.questions[1], markedNode: () => 3 }
+    const session = startLesson(run, { ...noticing, questions: [marksN3] }, names)
     for (const _ of ['run', 'reveal']) {
       await settled(run)
       session.next()

@@ -14,21 +14,18 @@ import { useMessages } from '../../../ui/messages.ts'
 import type { GuessProps } from './guess-props.ts'
 import './guess.css'
 
-const HEIGHT_PX = 250
-/** The height once the run is over, which leaves room for the explanation. */
-const HEIGHT_OVER_PX = 200
-/** What a small phone has left below the picture. */
-const HEIGHT_PHONE_PX = 170
+/** The chart is lower once the run is over, to leave room for the verdict. A small phone has little below the picture. */
+const HEIGHTS_PX = { wide: { before: 250, after: 200 }, phone: { before: 170, after: 110 } }
 
-export function CurveGuess({ form, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
+export function CurveGuess({ form, texts, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
   const { lessons, format } = useMessages()
   const { curve: t } = lessons
   const [ref, width] = useWidth<HTMLDivElement>()
   const { rounds, nodes } = form
   const isPhone = useMedia(PHONE_SMALL)
-  const fullHeight = isOver ? HEIGHT_OVER_PX : HEIGHT_PX
+  const { before, after } = HEIGHTS_PX[isPhone ? 'phone' : 'wide']
   // Presentation mode has larger text, so the chart grows by half as much as the text does.
-  const height = (isPhone ? HEIGHT_PHONE_PX : fullHeight) * (0.5 + fontScale() / 2)
+  const height = (isOver ? after : before) * (0.5 + fontScale() / 2)
   const spec: ChartSpec = {
     width,
     height,
@@ -79,29 +76,66 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
     </Chart>
   )
   return (
-    <div className="curve-guess" ref={ref} style={{ minHeight: height }}>
+    <div className="curve-guess" ref={ref}>
       {change && <p className="hint">{t.help}</p>}
-      {width > 0 &&
-        (change ? (
-          <div
-            className="drawing"
-            role="slider"
-            data-walked
-            tabIndex={0}
-            aria-label={t.label}
-            aria-valuemin={1}
-            // Orca reads the text only when the number changes, so the number counts the round too.
-            aria-valuemax={rounds * nodes + nodes}
-            aria-valuenow={round * nodes + known}
-            aria-valuetext={t.at(round, known)}
-            {...handlers}
-          >
-            {chart}
-          </div>
-        ) : (
-          chart
-        ))}
+      {isOver && guess && truth && <CurveVerdict form={form} guess={guess} truth={truth} hint={texts.hint} />}
+      <div className="curve-chart" style={{ minHeight: height }}>
+        {width > 0 &&
+          (change ? (
+            <div
+              className="drawing"
+              role="slider"
+              data-walked
+              tabIndex={0}
+              aria-label={t.label}
+              aria-valuemin={1}
+              // Orca reads the text only when the number changes, so the number counts the round too.
+              aria-valuemax={rounds * nodes + nodes}
+              aria-valuenow={round * nodes + known}
+              aria-valuetext={t.at(round, known)}
+              {...handlers}
+            >
+              {chart}
+            </div>
+          ) : (
+            chart
+          ))}
+      </div>
     </div>
+  )
+}
+
+/** A curve is judged by when it reaches these shares of the run's informed nodes. */
+const JUDGED_SHARES = [0.5, 0.9]
+/** A finger cannot draw more exactly than this share of the axis. */
+const TOLERANCE = 0.08
+
+interface VerdictProps {
+  readonly form: CurveForm
+  readonly guess: Answer
+  readonly truth: Answer
+  readonly hint: string | undefined
+}
+
+/** Names the first place in which the student's curve is far from the run's. */
+function CurveVerdict({ form, guess, truth, hint }: VerdictProps) {
+  const { curve: t } = useMessages().lessons
+  const marks = JUDGED_SHARES.map((share) => {
+    const nodes = Math.ceil(share * Math.max(...truth))
+    const roundIn = (curve: Answer): number => curve.findIndex((known) => known >= nodes)
+    const guessed = roundIn(guess)
+    return { nodes, guessed: guessed < 0 ? null : guessed, actual: roundIn(truth) }
+  })
+  const miss = marks.find(
+    ({ guessed, actual }) => guessed === null || Math.abs(guessed - actual) > TOLERANCE * form.rounds,
+  )
+  return (
+    <>
+      <output className="curve-verdict">
+        {miss ? t.differs(miss.nodes, miss.guessed, miss.actual) : t.close}
+      </output>
+      {miss && hint && <p className="lesson-reply">{hint}</p>}
+    </>
   )
 }
 

@@ -5,9 +5,9 @@ import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import type { GuessProps } from './guess-props.ts'
 
-/** The maximum heights of a stack of dots and of one dot. */
-const STACK_PX = 72
-const DOT_PX = 5
+/** The maximum heights of a stack of dots and of one dot, in percent of the scale's. */
+const STACK_PERCENT = 60
+const DOT_PERCENT = 4
 
 /** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
 export function NumberGuess(props: GuessProps<NumberForm>) {
@@ -36,7 +36,7 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   const middle = minimum + Math.round((maximum - minimum) / 2 / step) * step
   const tickLabel = lessons.units[unit === 'ms' || unit === 'percent' ? unit : 'count']
   const dots = stackDots(others)
-  const dotPx = Math.min(DOT_PX, STACK_PX / Math.max(1, ...dots.map(({ below }) => below + 1)))
+  const dotPercent = Math.min(DOT_PERCENT, STACK_PERCENT / Math.max(1, ...dots.map(({ below }) => below + 1)))
   return (
     <div className="number-guess">
       {(change || value !== undefined) && (
@@ -87,8 +87,8 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
               className="other"
               style={{
                 left: toPercent(other),
-                bottom: `${below * dotPx}px`,
-                height: `${Math.max(1, dotPx - 1)}px`,
+                bottom: `${below * dotPercent}%`,
+                height: `max(1px, ${dotPercent}% - 1px)`,
               }}
             />
           ))}
