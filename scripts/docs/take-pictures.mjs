@@ -25,7 +25,8 @@ const committed = [...NAMES, ...THUMBNAILS.keys()]
 const known = [...GROUPS.keys(), ...committed, ...SHEETS.keys()]
 const wanted = positionals.flatMap((name) => GROUPS.get(name) ?? name)
 const unknown = wanted.find((name) => !known.includes(name))
-if (unknown !== undefined) giveUp(`There is no picture called "${unknown}". Choose from: ${known.join(', ')}.`)
+if (unknown !== undefined)
+  giveUp(`There is no picture called "${unknown}". Choose from: ${known.join(', ')}.`)
 if (!['en', 'zh'].includes(sheetOptions.locale)) giveUp('--locale takes en or zh.')
 if (!buildIfNeeded()) giveUp('The page could not be built. See the messages above.')
 

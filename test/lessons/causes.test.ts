@@ -8,6 +8,7 @@ import {
   countFalsePositivesBetween,
   countSuspectedBy,
   countSuspecting,
+  durationBetween,
   firstEvent,
   informedByRound,
   tickAfterEvent,
@@ -119,7 +120,13 @@ lesson('topology', ([line, grid], subnets) => {
 
 lesson('noticing', ([, skewed, cutOff]) => {
   slowTest('all time out at once because they count from the timestamp, unless their clocks differ', () => {
-    const spreadMs = (change) => mean(figures(skewed, 'all', change)) - mean(figures(skewed, 'first', change))
+    const spreadOf = (played) =>
+      durationBetween(
+        played,
+        tickAfterEvent(played, 'first-noticed', 5),
+        tickAfterEvent(played, 'all-noticed', 5),
+      ).value
+    const spreadMs = (change) => mean(runs(skewed, skewed.lastRound, change).map(spreadOf))
     const actions = [kill(5, 200)]
     expect(spreadMs({ actions })).toBe(0)
     expect(spreadMs({ actions, protocol: 'heartbeats' })).toBeGreaterThan(250)

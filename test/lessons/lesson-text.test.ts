@@ -18,6 +18,7 @@ const sentencesOf = (text: string) => text.split(/(?<=[.!?:]["”]?)\s+|(?<=[。
 const textsOf = ({ questions, practice, practiceHint }: LessonText) => [
   practice,
   ...[practiceHint, ...questions.map(({ hint }) => hint)].filter((hint) => hint !== undefined),
+  ...questions.flatMap(({ picture }) => picture ?? []),
   ...questions.flatMap(({ scene, question, happened, why, choices = [], events = [], mistakes = [] }) => [
     scene,
     question,
@@ -55,10 +56,10 @@ for (const { name, load, minutes } of LESSONS)
         }
       })
 
-      test(`has a hint for every wrong number, yes or no in ${language}`, () => {
+      test(`has a hint for every wrong number, curve, yes or no in ${language}`, () => {
         expect(text.practiceHint !== undefined).toBe(practice.check !== undefined)
         for (const [at, { form }] of questions.entries())
-          expect(text.questions[at]?.hint !== undefined).toBe(form.kind === 'number')
+          expect(text.questions[at]?.hint !== undefined).toBe(form.kind === 'number' || form.kind === 'curve')
       })
 
       test(`has short sentences and a short explanation in ${language}`, () => {

@@ -143,10 +143,10 @@ slowTest('a short partition ends before most nodes are declared dead, and is for
 
 slowTest('the longer fixed timeout takes about as long to detect a crash on a fast network', () => {
   const played = playTask('learning', 30, {
-    params: { tFailMs: 1600 },
+    params: { tFailMs: 1700 },
     actions: [{ at: 100, kind: 'kill', node: 1 }],
   })
-  expect(msUntil(played, 100, 'first-noticed', 1) / 1000).toBeCloseTo(1.6, 0)
+  expect(msUntil(played, 100, 'first-noticed', 1) / 1000).toBeCloseTo(1.7, 0)
 })
 
 slowTest('the paused node and the killed node are both declared dead', () => {

@@ -73,7 +73,7 @@ async function takeQuestion(page, isOrder, isPhone) {
   const result = page.locator('.lesson-happened')
   await skip.or(result).waitFor()
   // A short run may have ended already.
-  await skip.evaluateAll(([button]) => button instanceof HTMLElement && button.click())
+  await skip.evaluateAll(([button]) => button?.click())
   await result.waitFor({ timeout: 120_000 })
   if (isPhone) shots.push(await shoot(page, 'answer'))
   await page.locator(NEXT).click()
@@ -105,9 +105,12 @@ async function drawSheet(newPage, title, shots, width) {
   await page.setContent(
     `<body style="margin: 0; display: flex; flex-wrap: wrap; font: 13px sans-serif">${figures.join('')}`,
   )
-  await page.locator('figcaption').evaluateAll((captions, texts) => {
-    for (const [at, caption] of captions.entries()) caption.textContent = texts[at] ?? ''
-  }, shots.map(({ text }) => text))
+  await page.locator('figcaption').evaluateAll(
+    (captions, texts) => {
+      for (const [at, caption] of captions.entries()) caption.textContent = texts[at] ?? ''
+    },
+    shots.map(({ text }) => text),
+  )
   const png = await page.screenshot({ fullPage: true })
   await page.close()
   return png

@@ -26,7 +26,11 @@ export async function waitForRest(page) {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     await page.waitForTimeout(REST_MS)
     const current = await page.content()
-    if (current === previous && (await page.locator('.stage-wait, .computing').count()) === 0) return
+    if (
+      current === previous &&
+      (await page.locator('.stage-wait, .computing, [aria-busy=true]').count()) === 0
+    )
+      return
     previous = current
   }
   throw new Error(`The page keeps changing: ${page.url()}`)

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node holds a copy of the data, a replica, and compares it with a random node’s every round. This is anti-entropy. During a partition, n0 wrote a = 9, and two seconds later n5 wrote a = 4. Each value carries the time of its write. The partition is about to heal.',
+        'Each node holds a copy of the data, a replica. Every round it compares that with a random node’s, and both keep the newer version. This is anti-entropy. A value’s version is the time of its write. During a partition, n0 wrote a = 9, and two seconds later n5 wrote a = 4. The partition is about to heal.',
       question: 'Which value will the nodes hold in a few rounds?',
       choices: [
         {
@@ -19,7 +19,8 @@ export const en: LessonText = {
         },
       ],
       happened: '{holders} now hold a = {value}.',
-      why: 'A value’s version is the time of its write. When two replicas differ, the newer version wins. So once the writes stop, all replicas agree: eventual consistency. This rule, last writer wins, has a price: the 9 is gone, and its writer was never told.',
+      picture: 'Each line counts the nodes that hold one value.',
+      why: 'Two replicas compare only their versions, and the later write has the newer one. So once the writes stop, all replicas agree: eventual consistency. This rule, last writer wins, has a price: the 9 is gone, and its writer was never told.',
       source: 'Demers et al. 1987',
     },
     {
@@ -29,12 +30,13 @@ export const en: LessonText = {
       hint: 'Each node sends one digest. A digest that shows no difference gets no reply.',
       mistakes: ['The replicas agree, but they cannot know that. A node has to ask to find out.'],
       happened: 'The nodes sent {messages}.',
-      why: 'No node knows that all agree, so each still sends its digest. But no digest shows a difference, so nothing follows. After a write, an exchange takes up to three messages: digest, reply and the wanted entries. Real values are far larger than versions, so this saves most of the traffic.',
+      picture: 'One arrow leaves each node, and none comes back.',
+      why: 'No node knows that all agree, so each still sends its digest. None shows a difference, so none is answered. After a write, an exchange takes up to three messages: digest, reply and the wanted entries. Real values are far larger than versions, so this saves most of the traffic.',
       source: 'van Renesse et al. 2008',
     },
     {
       scene:
-        'At second 10, n0 deleted a. A delete is stored as a tombstone (†), which spreads like a value. Tombstones are dropped after 10 seconds. n5 is cut off until second 25, and still has a = 1.',
+        'At second 10, n0 deleted a. A delete is stored as a tombstone (†), which spreads like a value. A tombstone is dropped once it is over 10 seconds old. n5 is cut off until second 25, and still has a = 1.',
       question: 'What becomes of the key a once n5 is back?',
       choices: [
         {
@@ -48,6 +50,7 @@ export const en: LessonText = {
         { answer: 'It comes back everywhere', reply: 'Correct.' },
       ],
       happened: '{holders} hold a = {value} again.',
+      picture: 'Each line counts the nodes that hold the value, its tombstone or no entry.',
       why: 'Without its tombstone, a node cannot tell a deleted key from one it has never seen. So it takes n5’s old value for a new write. A tombstone must be kept until it has reached every replica. In Cassandra, gc_grace_seconds sets how long it is kept.',
       source: 'Demers et al. 1987',
     },

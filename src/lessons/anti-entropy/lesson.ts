@@ -91,7 +91,6 @@ export const lesson: Lesson = {
       lastRound: QUIET_ROUND + 1,
       form: { kind: 'number', unit: 'messages', minimum: 0, maximum: 3 * NODES, step: 1 },
       mistakes: [[0, 0]],
-      evidence: () => ({ view: 'spread', beside: 'graph', chart: 'traffic' }),
       end: endAtTick(tickOf(QUIET_ROUND + 1)),
       answer: (played) => [messagesInQuietRound(played)],
       figures: (played) => ({ messages: { value: messagesInQuietRound(played), unit: 'messages' } }),

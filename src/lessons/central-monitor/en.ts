@@ -5,13 +5,14 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Here one node, n0, is the monitor: it detects failures for the whole cluster. Four times a second, each of the other nodes sends it a heartbeat. If a member is silent for 1 second, the monitor declares it dead and informs the others. n5 has just been killed.',
+        'Here n0 is the monitor: it detects failures for the whole cluster. Four times a second, each of the others sends it a heartbeat. If a member is silent for 1 second, the monitor declares it dead. It says so in its replies to the next heartbeats. n5 has just been killed.',
       question: 'How long until all nodes know that n5 is dead?',
       hint: 'Add two waits: the monitor’s timeout, and the time until each node’s next heartbeat.',
       mistakes: [
         'That is when the monitor knows. The others learn it from the reply to their next heartbeat.',
       ],
-      happened: 'All nodes knew it after {after}.',
+      happened: 'All had detected it after {after}.',
+      picture: 'Each line is one node’s belief about n5. The arrows from n0 are its replies.',
       why: 'The monitor waits for the 1-second timeout to expire. Then it informs each node in its reply to that node’s next heartbeat. Centralised monitoring is simple and fast, and needs few messages. But the monitor receives every heartbeat, and becomes a hot spot in a large cluster.',
       source: 'Das et al. 2002',
     },
@@ -56,7 +57,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'n0’s timeout, and then the replies that carry its verdict to the others.',
-      'The columns of n0 and n5: both are down, but every running node lists them as alive. On the graph, every heartbeat ends at n0.',
+      'n0 and n5 are down, but no node has a timer. Select any node: it lists both as alive.',
     ],
   },
 }

@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + 21,
       lastRound: LAST_TICK / 10,
       form: { kind: 'choice', choices: 3 },
-      evidence: () => ({ view: 'matrix', beside: 'graph', focus: MONITOR }),
+      evidence: () => ({ view: 'graph', focus: MONITOR }),
       end: endAtTick(LAST_TICK),
       answer(played, tick) {
         const detectors = [MONITOR, DEAD].map((node) => countSuspecting(played, node, tick))

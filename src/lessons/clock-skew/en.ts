@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node reads its own clock and writes the time into its own row as a timestamp. A member whose timestamp is 5 seconds old times out and is marked stale. Now n3’s clock is set back by 6 seconds. Watch the timestamp that the others hold for n3.',
+        'Each node writes its own clock’s time into its own row as a timestamp. A timestamp never goes back: only a newer one replaces it. When it is 5 seconds old, the member is marked stale. Now n3’s clock is set back by 6 seconds. Watch the timestamp that the others hold for n3.',
       question: 'Who will be marked stale?',
       choices: [
         {
@@ -22,18 +22,19 @@ export const en: LessonText = {
         },
       ],
       happened: '{doubters} marked n3 stale. n3 itself marked {doubted} stale.',
-      why: 'A timestamp is taken from one clock and checked against another. Here a timestamp never goes back, so n3’s stands still for 6 seconds, which is more than the timeout. So n3 times out in the other tables even though it is running: a false positive. Times from two clocks cannot be compared safely.',
+      why: 'n3’s timestamp stands still until its clock has caught up. That takes 6 seconds, which is more than the timeout. So n3 times out in the other tables even though it is running: a false positive. One clock wrote the timestamp and another checked it, which is never safe.',
       source: 'Lamport 1978',
     },
     {
       scene:
-        'This time n3’s clock was set 60 seconds ahead. Then n3 was killed. Look at its timestamp in the other tables.',
+        'This time n3’s clock was set 60 seconds ahead. Then n3 was killed. Look at its timestamp in the other tables. The timeout is still 5 seconds.',
       question: 'How long until all nodes have detected the failure?',
       hint: 'Add two waits. The other clocks must first reach n3’s last timestamp, and then the timeout must pass.',
       mistakes: [
         'That is the timeout alone. A timestamp from the future does not begin to age until the clocks reach it.',
       ],
       happened: 'All the others had marked n3 stale after {after}.',
+      picture: 'The line is the age of n3’s timestamp at one of the others, n0.',
       why: 'n3’s last timestamp was 60 seconds in the future. The other clocks first had to reach that time, and the timeout added 5 more seconds. So a dead node looked alive for over a minute. Heartbeat counters avoid this: each node uses its own clock to record when a counter last increased.',
       source: 'van Renesse et al. 1998',
     },

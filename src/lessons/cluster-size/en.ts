@@ -5,17 +5,24 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Four times a second, each node sends its member list to one other node. A member times out when its timestamp is 2.5 seconds old. In a cluster of 8, every node detects a failure within that time. This cluster has 32 nodes, and n5 has just been killed.',
+        'Four times a second, each node sends its member list to one other node. A member is presumed dead once its timestamp is 2.5 seconds old. In a cluster of 8, every node detects a failure within that time. This cluster has 32 nodes, and n5 has just been killed.',
       question: 'How long until all the others have detected the failure?',
       hint: 'Ask when the timeout starts. Every node counts from the moment at which n5 wrote its last timestamp.',
       mistakes: ['Four times the nodes does not mean four times the wait. No node waits for another.'],
-      happened: 'All the others had marked n5 stale after {after}.',
+      happened: 'All had detected it after {after}.',
+      picture: 'Each line is one of the nodes. A dot marks when n5’s last timestamp reached it.',
       why: 'The timeout counts from when n5 wrote its last timestamp, however late that arrives. So with timestamps, a larger cluster detects a failure just as quickly. Heartbeat counters are timed from their arrival, so their detection slows down. No failure is missed, which is called completeness.',
+      earlier: [
+        {
+          question: 'How long until all the others have detected the failure?',
+          happened: 'All the others had marked n5 stale after {after}.',
+        },
+      ],
       source: 'adapted from van Renesse et al. 1998',
     },
     {
       scene:
-        'This time no node is killed: all 32 are healthy. Still, a node sometimes marks another node stale, which is a false positive. With 8 nodes, that happens once or twice in 40 rounds, on average. Among 32 nodes there are 18 times as many pairs.',
+        'This time all 32 nodes are healthy. Still, n12 presumes n5 dead: a false positive. With 8 nodes, that happens about twice in 40 rounds, on average. Among 32 nodes there are 18 times as many pairs.',
       question: 'How many false positives do 32 nodes produce in 40 rounds?',
       choices: [
         {
@@ -29,7 +36,9 @@ export const en: LessonText = {
         },
         { answer: 'Far more: each pair errs more often', reply: 'Correct.' },
       ],
-      happened: 'There were {alarms}.',
+      happened: 'There were {alarms} in these 40 rounds, or 10 seconds.',
+      picture:
+        'The curves are the age of n0’s timestamp at n1. The boxes count the false positives of all pairs.',
       why: 'In a larger cluster, a timestamp takes longer to spread. The old timestamp often expires before a newer one arrives. Completeness and detection time are unchanged, but accuracy has dropped. To restore it, the nodes must send more messages or use a longer timeout.',
       source: 'adapted from van Renesse et al. 1998',
     },

@@ -17,7 +17,10 @@ import { zh } from './zh.ts'
 
 const T_FAIL_MS = 2500
 const DEAD = 5
-const KILLED_TICK = 300
+/** Around this tick, no node has a false positive about the member. */
+const KILLED_TICK = 350
+/** The round's messages have arrived by then. */
+const ASK_AFTER_TICKS = 9
 const KILL = { at: KILLED_TICK, kind: 'kill', node: DEAD }
 const FROM_TICK = 300
 const TO_TICK = 700
@@ -51,8 +54,9 @@ export const lesson: Lesson = {
       scenario: scenario(32, [KILL]),
       viewState: { view: 'graph', focus: DEAD, oneRow: true },
       roundsPerSecond: 2,
-      askedTick: KILLED_TICK + 1,
-      lastRound: 50,
+      version: 2,
+      askedTick: KILLED_TICK + ASK_AFTER_TICKS,
+      lastRound: 60,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 20_000, step: 500 },
       end: (played) => tickAfterDetection(played, DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
@@ -60,11 +64,11 @@ export const lesson: Lesson = {
       evidence: () => ({
         view: 'space-time',
         story: {
-          lanes: [0, 2, 3, 4, DEAD, 8, 9, 10],
-          rangeMs: [7000, 10_500],
+          lanes: [0, 1, 2, 3, 4, DEAD, 6, 7],
+          rangeMs: [8250, 12_000],
           omit: ['news', 'losses', 'values'],
         },
-        tick: 420,
+        tick: 480,
       }),
       accepted: [2200, 2600],
       mistakes: [[9000, 11_000]],

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Sixteen nodes form a ring. Each sends heartbeats to the next two, its watchers: n0 to n1 and n2, and so on. The rest get none and assume it is alive. A watcher that hears nothing for 1 second tells everyone. Watchers are never replaced. n2 and n3 have just crashed together.',
+        'Sixteen nodes form a ring. Each sends heartbeats to the next two, its watchers: n0 to n1 and n2, and so on. The rest get none and assume it is alive. A watcher that hears nothing for 1 second tells everyone. Watchers are never replaced. n2 and n3 have just been killed.',
       question: 'How many of the two crashes will be detected?',
       choices: [
         { answer: 'Neither', reply: 'n4 is still running, and it watches both of them.' },
@@ -13,11 +13,13 @@ export const en: LessonText = {
         { answer: 'Both', reply: 'Correct.' },
       ],
       happened: 'Every running node learned of both crashes.',
+      picture: 'n4 told the others about n2. In Matrix, each crash has a column.',
       why: 'A failure detector is complete if every running node eventually detects every crash. Here each node has two watchers. When two nodes crash, each of them still has a running watcher. So this ring is complete for up to two simultaneous crashes.',
       source: 'Chandra and Toueg 1996',
     },
     {
-      scene: 'The ring is the same, with two watchers for each node. This time n2, n3 and n4 crash together.',
+      scene:
+        'The ring is the same: n0’s watchers are n1 and n2, and so on. This time n2, n3 and n4 have just been killed.',
       question: 'Which crash will never be detected?',
       choices: [
         { answer: 'That of n2', reply: 'Correct.' },
@@ -25,8 +27,8 @@ export const en: LessonText = {
         { answer: 'That of n4', reply: 'n4 is watched by n5 and n6, and both are running.' },
         { answer: 'All will be detected', reply: 'Name the watchers of n2. Is either of them running?' },
       ],
-      happened: 'After {after}, every running node still believed that n2 was alive.',
-      why: 'Both watchers of n2 crashed with it, so nobody expects its heartbeats. Waiting longer cannot help: completeness is lost. With k watchers for each node, the ring tolerates k simultaneous crashes. To tolerate more, it must replace crashed watchers.',
+      happened: 'After {after}, every running node still thinks that n2 is alive.',
+      why: 'Its watchers, n3 and n4, crashed with it, so nobody expects its heartbeats. Waiting longer cannot help: completeness is lost. With k watchers for each node, the ring tolerates k simultaneous crashes. To tolerate more, it must replace crashed watchers.',
       source: 'Chandra and Toueg 1996',
     },
     {
@@ -64,9 +66,9 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'n2’s heartbeats go to n3 and n4, and n4 survives to time it out. In Matrix, both columns are crossed out.',
-      'n2’s heartbeats went only to nodes that crashed with it. The indicator says pending: a run cannot show “never”, only an argument can.',
-      'The heartbeats that reach n4 but not n3. Play on: the accuracy indicator stays violated after n2 is believed alive again.',
+      'n4 survives to time n2 out, and tells the others. In Matrix, both columns are crossed out.',
+      'No running node has a timer for n2. The indicator says pending: a run cannot show “never”, only an argument can.',
+      'The cut link to n3, and n4, whose timer has not run out. Play on: the accuracy indicator stays violated after n2 is believed alive again.',
     ],
   },
 }

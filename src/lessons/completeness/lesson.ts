@@ -4,7 +4,7 @@
  */
 
 import { detectorPropertiesAt } from '../../sim/trace/queries/detector-properties.ts'
-import type { Evidence, Lesson, LessonSetup, Question } from '../lesson.ts'
+import type { Lesson, LessonSetup, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
 import { countSuspecting, durationBetween, endAtTick, firstEvent, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
@@ -17,12 +17,6 @@ const LAST_TICK = 300
 const TWO = [2, 3]
 const THREE = [2, 3, 4]
 const ABOUT_N2 = { view: 'graph', focus: 2, oneRow: true } as const
-/** Where n2's heartbeats went, beside which crashes were detected. */
-const WATCHERS_OF_N2: Evidence = {
-  view: 'space-time',
-  beside: 'matrix',
-  story: { lanes: [1, 2, 3, 4, 5, 6], rangeMs: [1750, 4250], omit: ['losses', 'values'] },
-}
 
 const ring = (actions: readonly object[], repair = false): LessonSetup => ({
   scenario: { protocol: 'ring', nodes: NODES, seed: 7, params: { watchers: 2, repair }, actions },
@@ -48,7 +42,8 @@ export const lesson: Lesson = {
       ...ring(crashes(TWO)),
       ...afterFault,
       viewState: ABOUT_N2,
-      evidence: () => WATCHERS_OF_N2,
+      // The graph tells of one member at a time.
+      evidence: () => ({ view: 'graph', beside: 'matrix' }),
       pauses: (played) => [firstEvent(played, 'first-noticed', 2)],
       form: { kind: 'choice', choices: 3 },
       answer: (played, tick) => [TWO.filter((node) => countSuspecting(played, node, tick) > 0).length],
@@ -59,8 +54,7 @@ export const lesson: Lesson = {
       ...afterFault,
       // The caption names the focus member, so n2 gets the focus only with the answer.
       viewState: { view: 'graph', focus: 0 },
-      evidence: () => WATCHERS_OF_N2,
-      markedNode: () => 2,
+      evidence: () => ({ view: 'graph', focus: 2 }),
       form: { kind: 'choice', choices: 4 },
       answer(played, tick) {
         const missed = THREE.findIndex((node) => countSuspecting(played, node, tick) === 0)
@@ -74,8 +68,8 @@ export const lesson: Lesson = {
       viewState: ABOUT_N2,
       // The mistake is corrected later, so the run stops while it is in the picture.
       end: (played) => tickAfterEvent(played, 'false-alarm', 2) ?? afterFault.end(played),
-      evidence: () => ({ view: 'space-time', story: { lanes: [2, 3, 4], rangeMs: [2000, 3750] } }),
-      finalStep: (played) => firstEvent(played, 'false-alarm', 2),
+      // n3's announcements would cover the cut link.
+      evidence: () => ({ view: 'graph', muted: ['message gone'] }),
       form: { kind: 'choice', choices: 3 },
       answer({ trace }, tick) {
         const { undetected, firstMistake } = detectorPropertiesAt(trace, tick)

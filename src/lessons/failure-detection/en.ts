@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node keeps a table, its member list, with the newest timestamp it has for every member. Every round, each node sends its list to one other node. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale. n5 has just been killed: watch its timestamp.',
+        'Each node keeps a table, its member list, with the newest timestamp it has for every member. Every round, each node sends its list to one other node. When a timestamp is 5 seconds old, the timeout expires. The node marks that row stale, and presumes the member dead. n5 has just been killed: watch its timestamp.',
       question: 'How will the others detect the failure?',
       choices: [
         {
@@ -30,8 +30,8 @@ export const en: LessonText = {
       scene:
         'This time two clocks are wrong. n1’s clock is 1 second behind, and n3’s is 1 second ahead. A timestamp’s age is the time on the node’s own clock minus the timestamp. n5 has just been killed.',
       question: 'Which node will mark n5 stale first?',
-      happened: '{who} marked n5 stale first, after {first}. The last node did so after {all}.',
-      why: 'All tables get the same last timestamp of n5, but each node compares it with its own clock. By n3’s clock it is 1 second older, so n3’s timeout expires 1 second early. n1’s expires 1 second late. n3 tells nobody: each node decides alone.',
+      happened: '{who} marked n5 stale first, after {first}.',
+      why: 'All tables have the same last timestamp of n5, but each node compares it with its own clock. By n3’s clock it is 1 second older, so n3’s timeout expires 1 second early. The others still have time left, and n1 the most. n3 tells nobody: each node decides alone.',
       source: 'adapted from van Renesse et al. 1998',
     },
     {
@@ -46,7 +46,8 @@ export const en: LessonText = {
         },
         { answer: 'Nobody', reply: 'Correct.' },
       ],
-      happened: 'After {after}, {marking} listed n5 as stale.',
+      happened: 'No node marked n5 stale.',
+      picture: 'The shaded arrows take one timestamp of n5 around the cut, through n2.',
       why: 'A new timestamp is a heartbeat: it shows that its node was running at that time. Nodes send their whole lists, so n5’s heartbeats reach n0 through the others. Gossip uses every path that works, and one broken link does not look like a failure.',
       source: 'adapted from van Renesse et al. 1998',
     },
@@ -74,7 +75,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'n5’s row: the timestamp stops, becomes the same in every table, and its time left runs out.',
-      'Every line gets the same timestamp, 4.75. n3’s turns stale 1 second before most, and n1’s 1 second after.',
+      'Every table has the same timestamp, 4.75, but only n3’s is stale. Play on: most follow 1 second later, and n1 after 2.',
       'n5’s row in n0’s table, which keeps being refreshed. At the end, the arrows lead from n5 around the cut, through n2.',
     ],
   },

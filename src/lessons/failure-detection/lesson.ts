@@ -78,24 +78,12 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: 60,
       form: { kind: 'nodes', except: [DEAD] },
-      pauses: (played) => [firstEvent(played, 'first-noticed', DEAD)],
-      end: (played) => tickAfterDetection(played, DEAD),
-      evidence: () => ({
-        view: 'space-time',
-        story: {
-          observer: AHEAD,
-          lanes: [0, 1, 2, 3, 4, DEAD],
-          rangeMs: [3500, 12_000],
-          omit: ['news', 'losses', 'values'],
-        },
-        tick: 480,
-      }),
+      // It ends on no step, which would dim the other tables.
+      end: (played) => tickAfterEvent(played, 'first-noticed', DEAD),
       answer: (played) => [firstDetector(played)],
-      markedNode: (played) => firstDetector(played),
       figures: (played, tick) => ({
         who: { value: firstDetector(played), unit: 'node' },
-        first: durationBetween(played, KILLED_TICK, tickAfterEvent(played, 'first-noticed', DEAD) ?? tick),
-        all: durationBetween(played, KILLED_TICK, tick),
+        first: durationBetween(played, KILLED_TICK, tick),
       }),
       claim: { minPercent: 95, holds: ([who]) => who === AHEAD },
     },
@@ -115,10 +103,7 @@ export const lesson: Lesson = {
         if (count === 0) return [NOBODY_MARKS_IT]
         return [count === played.trace.nodes - 1 ? ALL_MARK_IT : ONE_MARKS_IT]
       },
-      figures: (played, tick) => ({
-        after: durationBetween(played, KILLED_TICK, tick),
-        marking: { value: countSuspecting(played, DEAD, tick), unit: 'nodes' },
-      }),
+      figures: () => ({}),
       claim: { minPercent: 95, holds: ([who]) => who === NOBODY_MARKS_IT },
     },
   ],

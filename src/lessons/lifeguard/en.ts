@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These nodes run SWIM: once a second, each pings one other node. A member whose ack is late is suspected. Unless it refutes that within about 4 seconds, it is declared dead. Now n0, n1 and n2 become slow: for 20 seconds, they get every message 6 seconds late. The other 9 nodes are healthy.',
+        'These nodes run SWIM: once a second, each pings one other node. A member whose ack is late is suspected. Unless it refutes that within about 4 seconds, it is declared dead. Now n0, n1 and n2 become slow: for 20 seconds, they get every message 6 seconds late. The others are healthy: watch n11.',
       question: 'Will any healthy node be declared dead?',
       choices: [
         {
@@ -14,13 +14,14 @@ export const en: LessonText = {
         },
         { answer: 'Yes: a slow node misjudges them', reply: 'Correct.' },
       ],
-      happened: '{buried} of the 9 healthy nodes were declared dead. Later, all showed that they were alive.',
+      happened: 'A slow node declared a healthy one dead, until the refutation arrived.',
+      picture: 'The timer of the slow n2 races the refutation of the healthy n11.',
       why: 'A slow node gets an ack too late, so it suspects a healthy member. The member refutes that, but the refutation is late too. The slow node’s suspicion timer runs out first, and it declares the member dead. The fault is in the slow node, but the false positives hit the healthy ones.',
       source: 'Lifeguard: Dadgar et al. 2018',
     },
     {
       scene:
-        'Now the nodes use Lifeguard, an extension of SWIM. Its suspicion timeout is dynamic: it starts six times as long, and shrinks as other nodes confirm the suspicion. Also, a node that misses replies probes more slowly. This is called local health awareness.',
+        'The same three nodes are slow, but all now use Lifeguard, an extension of SWIM. Its suspicion timeout starts six times as long, and shrinks as other nodes confirm the suspicion. Also, a node that misses replies probes more slowly: local health awareness. Watch n11 again.',
       question: 'Will any healthy node be declared dead now?',
       choices: [
         { answer: 'No: the slow nodes wait long enough', reply: 'Correct.' },
@@ -29,8 +30,9 @@ export const en: LessonText = {
           reply: 'They are. But an unconfirmed suspicion now lasts long enough for the refutation to arrive.',
         },
       ],
-      happened: '{buried} of the 9 healthy nodes were declared dead.',
-      why: 'The dynamic suspicion timeout does most of the work. Healthy nodes get their acks, so they do not confirm a slow node’s suspicion. Its timeout stays long, and the refutation arrives in time. After a real crash, everyone’s probes fail. Their confirmations soon shrink the timeout to about 4 seconds again.',
+      happened: 'No healthy node was declared dead.',
+      picture: 'The same race at n2. With Lifeguard, no other node confirms its suspicion of n11.',
+      why: 'The longer suspicion timeout does most of the work. Healthy nodes get their acks, so they do not confirm a slow node’s suspicion. Its timeout stays long, and the refutation arrives in time. After a real crash, everyone’s probes fail. Their confirmations soon shrink the timeout to about 4 seconds again.',
       source: 'Lifeguard: Dadgar et al. 2018',
     },
   ],
@@ -54,7 +56,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The race at the slow node n1: its timer runs out while n10’s refutation is still on its way.',
+      'The race at the slow node n2: its timer runs out while n11’s refutation is still on its way.',
       'The same late ack, and the same late refutation. Only the timer is longer, so the refutation wins.',
     ],
   },

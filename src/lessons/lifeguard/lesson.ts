@@ -12,8 +12,8 @@ import { en } from './en.ts'
 import { zh } from './zh.ts'
 
 const SLOW = [0, 1, 2]
-/** A healthy member, which is among the first to be declared dead with this seed. */
-const WATCHED = 10
+/** With this seed, the slow node's first ping goes to this healthy member, which no other slow node pings. */
+const [ACCUSER, WATCHED] = [2, 11]
 const NODES = 12
 const FIRST_TICK = 401
 const TICKS_PER_ROUND = 20
@@ -58,7 +58,8 @@ const withSlowNodes = (params: Readonly<Record<string, unknown>>): Omit<Question
   },
   viewState: { view: 'graph', focus: WATCHED },
   roundsPerSecond: 4,
-  askedTick: FIRST_TICK - 1,
+  // From this tick on, the slow nodes are marked.
+  askedTick: FIRST_TICK,
   lastRound: TO_TICK / TICKS_PER_ROUND,
   form: { kind: 'choice', choices: 2 },
   end: endAtTick(TO_TICK),
@@ -70,11 +71,11 @@ const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
 
 const plain = withSlowNodes(NO_LIFEGUARD)
 
-/** In both runs, the slow node n1 begins to suspect the watched member at the same tick. */
+/** In both runs, the slow node begins to suspect the watched member at the same tick. */
 const RACE: Evidence = {
   view: 'space-time',
   focus: WATCHED,
-  story: { observer: 1, rangeMs: [19_500, 29_000] },
+  story: { observer: ACCUSER, rangeMs: [19_500, 29_000] },
 }
 
 export const lesson: Lesson = {
@@ -83,7 +84,7 @@ export const lesson: Lesson = {
       ...plain,
       // The false positives are over by the end of the run.
       evidence: () => ({ ...RACE, tick: 29 * TICKS_PER_ROUND }),
-      pauses: (played) => [wrongVerdicts(played)[0] ?? null],
+      pauses: (played) => [wrongVerdicts(played).find(({ node }) => node === WATCHED) ?? null],
       claim: { minPercent: 95, holds: ([who], { buried }) => who === SOME && (buried?.value ?? 0) >= 2 },
     },
     {

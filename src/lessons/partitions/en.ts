@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'For a minute, nodes n0 to n5 were cut off from the rest of the cluster. This is called a network partition. In each half, the members of the other half timed out and were removed long ago. But every node keeps contacting a few fixed addresses, its seed nodes. Now the partition heals.',
+        'For a minute, n0 to n5 were cut off from the rest: a network partition. Each half has presumed the other dead, and removed it. But every node keeps calling a few fixed addresses, its seed nodes. For n6 to n11, these are n0, n1 and n2. Now the partition heals.',
       question: 'Do the two halves merge again?',
       choices: [
         {
@@ -18,13 +18,14 @@ export const en: LessonText = {
             'These nodes contact even the seed nodes that they have removed, so a message soon gets through.',
         },
       ],
-      happened: '{after} later, every node listed all the others as alive again.',
+      happened: 'The halves are one cluster again.',
+      picture: 'The lines are beliefs about n8. Its call to the seed node n1 crosses first.',
       why: 'A node that has removed a seed node from its list still knows the address, and tries it again. So messages cross between the halves as soon as the partition heals. Gossip does the rest: nodes compare whole member lists and keep the newer entries. Repairing differences in this way is called anti-entropy.',
       source: 'Demers et al. 1987',
     },
     {
       scene:
-        'These nodes run SWIM, and were also partitioned for a minute. But they stop contacting a member 30 seconds after declaring it dead. Now the partition heals.',
+        'These nodes run SWIM, and were also partitioned for a minute. But they stop contacting a member 30 seconds after declaring it dead. They call their seed nodes only to join. Now the partition heals.',
       question: 'Do the two halves merge again?',
       choices: [
         {
@@ -36,7 +37,7 @@ export const en: LessonText = {
           reply: 'Correct.',
         },
       ],
-      happened: 'After {after}, there were still two clusters.',
+      happened: 'A minute later, the cluster is still split.',
       why: 'Each half has declared the other dead and no longer contacts it. So neither half ever learns that the partition has healed. The network has recovered, but the cluster has not. An operator or another program has to join the halves again.',
       source: 'HashiCorp memberlist',
     },

@@ -6,7 +6,7 @@
 import { LIVE } from '../../sim/core/members/belief.ts'
 import type { Lesson, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
-import { durationBetween, firstStep, tickAfterConvergence } from '../trace-queries.ts'
+import { firstStep, tickAfterConvergence } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -57,11 +57,7 @@ const partitionQuestion = (options: Partition): Omit<Question, 'claim' | 'rounds
       firstStep(played, healedTick, ({ changes }) => changes.some(({ to }) => to === LIVE)),
     ],
     answer: (played) => [tickAfterConvergence(played, healedTick) === null ? APART : TOGETHER],
-    figures(played, tick) {
-      // The run stops one tick after the halves have merged.
-      const hasMerged = tickAfterConvergence(played, healedTick) === tick
-      return { after: durationBetween(played, healedTick, hasMerged ? tick - 1 : tick) }
-    },
+    figures: () => ({}),
   }
 }
 

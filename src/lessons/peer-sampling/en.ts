@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'In a huge cluster, no node can list all members. Here each of 32 nodes knows only 8 random others: its partial view, drawn as links. Together the links form the overlay. Every round, a node swaps a few entries with a member of its view. This is peer sampling. Half of the nodes are about to be killed.',
+        'In a huge cluster, no node can list all members. Here each of 32 nodes knows only 8 random others: its partial view, drawn as links. n0’s is listed. Together the links form the overlay. Every round, a node swaps a few entries with a member of its view. This is peer sampling. Half of the nodes are about to be killed.',
       question: 'What happens to the overlay of the survivors?',
       choices: [
         {
@@ -18,14 +18,13 @@ export const en: LessonText = {
         },
         { answer: 'It stays connected', reply: 'Correct.' },
       ],
-      happened:
-        '{largest} survive, all connected. But after 10 rounds, {dead} of their links still lead to dead nodes.',
+      happened: 'All {largest} are connected, but {dead} of their links lead to dead nodes.',
       why: 'Swapping keeps each view close to a random sample of the cluster. So a survivor loses about half of its 8 links. The chance of losing all is below 1 in 256, and even then others probably know it. A few random links per node are enough to connect a graph.',
       source: 'Jelasity et al. 2007',
     },
     {
       scene:
-        'No node detects failures. But entries grow older, and in each exchange a node sends a new one for itself. A policy decides what a full view drops. So far it was the swapper, which drops the entries that it has just sent. After 10 rounds, about 40% of its links were dead. These nodes use the healer, which drops the oldest entries.',
+        'Again half of the nodes have been killed, and no node detects failures. But entries grow older, and in each exchange a node sends a new one for itself. A policy decides what a full view drops. So far it was the swapper, which drops the entries that it has just sent. These nodes use the healer, which drops the oldest.',
       question: 'Which policy forgets the dead nodes sooner?',
       choices: [
         { answer: 'The healer', reply: 'Correct.' },
@@ -38,8 +37,9 @@ export const en: LessonText = {
           reply: 'What it drops lives on in its partner’s view. The dead entries only move around.',
         },
       ],
-      happened: 'After 10 rounds, only {dead} of the healer’s links lead to dead nodes.',
-      why: 'A dead node sends no new entries for itself. The healer keeps dropping its oldest entries, and only running nodes replace theirs. So the dead fade out, without a timeout or a ping. The few that remain are mostly still young, because entries age only in a completed exchange. The swapper passes entries on at any age.',
+      happened: 'After 10 rounds, only {dead} of the healer’s entries are for dead nodes.',
+      picture: 'The bars sort the entries by age. Those for dead nodes have a cross.',
+      why: 'A dead node sends no new entries for itself. The healer keeps dropping its oldest entries, and only running nodes replace theirs. So the dead fade out, without a timeout or a ping. The few that remain are mostly young, because entries age only in a completed exchange.',
       source: 'Jelasity et al. 2007',
     },
     {
@@ -54,8 +54,8 @@ export const en: LessonText = {
         },
         { answer: 'Less even', reply: 'Correct.' },
       ],
-      happened:
-        'Over the last 10 rounds, their standard deviation averaged {deviation}, against the swapper’s 2.',
+      happened: 'The healer’s in-degrees have the larger standard deviation.',
+      picture: 'The bars count the nodes with each in-degree.',
       why: 'The swapper moves an entry from one view to another, which changes no in-degree. The healer copies it: both partners keep the young entries and drop the old. So some nodes are widely known for a while, and others hardly at all. Neighbours’ views also grow alike. With small views, that alone can split the overlay.',
       source: 'Jelasity et al. 2007',
     },

@@ -23,7 +23,7 @@ const PARTITION_ROUNDS = 30
 /** The survivor whose view is listed beside the overlay. */
 const WATCHED = 0
 
-const LINKS_ONLY: Evidence = { view: 'graph', selected: WATCHED, muted: ['message offer', 'message reply'] }
+const LINKS_ONLY: Evidence = { view: 'graph', muted: ['message offer', 'message reply'] }
 
 const cluster = (params: object, actions: readonly object[], roundsPerSecond: number): LessonSetup => ({
   scenario: {
@@ -33,7 +33,7 @@ const cluster = (params: object, actions: readonly object[], roundsPerSecond: nu
     params: { viewSize: 8, overlay: 'random', ...params },
     actions,
   },
-  viewState: { view: 'graph', selected: WATCHED },
+  viewState: { view: 'graph' },
   roundsPerSecond,
 })
 const KILLS = Array.from({ length: NODES / 2 }, (_, i) => ({ at: FAULT_TICK, kind: 'kill', node: 2 * i + 1 }))
@@ -83,8 +83,9 @@ export const lesson: Lesson = {
     {
       ...cluster({ policy: 'swapper' }, KILLS, 1),
       ...untilRound(FAULT_ROUND + 10),
+      viewState: { view: 'graph', selected: WATCHED },
       askedTick: FAULT_TICK - 1,
-      evidence: () => LINKS_ONLY,
+      evidence: () => ({ ...LINKS_ONLY, selected: WATCHED }),
       form: { kind: 'choice', choices: 3 },
       answer(played, tick) {
         const { parts } = overlayAt(played, tick)

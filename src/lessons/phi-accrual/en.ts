@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Four times a second, each node sends all the others a short message, called a heartbeat. After 0.9 seconds without a heartbeat, a member is marked stale. So far, this timeout has been long enough. Now the network slows down: the delay varies from message to message, up to 1.5 seconds.',
+        'Four times a second, each node sends all the others a short message, called a heartbeat. After 0.9 seconds without one, a member is marked stale. So far, this timeout has been long enough. Now the network slows down: the delay varies from message to message, up to 1.5 seconds. Watch n2.',
       question: 'All nodes stay healthy. What happens to the false positives?',
       choices: [
         {
@@ -17,13 +17,14 @@ export const en: LessonText = {
           reply: 'Correct.',
         },
       ],
-      happened: 'There were {all} false positives, {late} of them in the last 30 rounds.',
+      happened: 'The false positives go on: {late} in the last 7.5 seconds.',
+      picture: 'The peaks are gaps between n2’s heartbeats at n0. The boxes count for all pairs.',
       why: 'A timeout of 0.9 seconds suited the fast network. Now the delay varies, which opens longer gaps between heartbeats. So healthy nodes are marked stale again and again. A long but steady delay would open such a gap only once, when it begins.',
       source: 'Hayashibara et al. 2004',
     },
     {
       scene:
-        'These nodes have no fixed timeout. Each records the intervals between a member’s heartbeats, and computes φ (phi): how unlikely the current silence is. φ = 1 means a chance of 1 in 10, and φ = 2 of 1 in 100. At φ = 8, the member is marked stale. After 30 rounds, the network slows down as before.',
+        'These nodes have no fixed timeout. Each records the intervals between a member’s heartbeats, and computes φ (phi): how unlikely the current silence is. φ = 1 means a chance of 1 in 10, and φ = 2 of 1 in 100. At φ = 8, the member is marked stale. Now the network slows down as before. Watch n2.',
       question: 'What happens to the false positives now?',
       choices: [
         {
@@ -35,8 +36,9 @@ export const en: LessonText = {
           reply: 'The long intervals are recorded too. In a history this short, they soon count as normal.',
         },
       ],
-      happened: 'False positives per 30 rounds: {early}, then {middle}, then {late}.',
-      why: 'At first the long gaps look very unlikely, so φ soon reaches 8. But they are recorded too. It then takes a longer silence to reach 8: this phi accrual detector adapts its timeout. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
+      happened: 'False positives in each 7.5 seconds: {early}, then {middle}, then {late}.',
+      picture: 'The dark line is n0’s timeout for n2, fixed and then learned.',
+      why: 'At first the long gaps look very unlikely, so φ soon reaches 8. But they are recorded too, and it then takes a longer silence: the timeout adapts. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
       earlier: [
         {
           question: 'What happens to the false positives now?',
@@ -51,9 +53,9 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'The timeout is fixed again. Drag the Timeout slider up until the whole run has no false positives. What does that cost?',
+    'The timeout is fixed again. The chart shows the pair with the longest gap. Drag the Timeout slider up until the whole run has no false positives. What does that cost?',
   modelAnswer:
-    'This run needs 1.6 seconds, to outlast the longest gap between two heartbeats. But detecting a crash then takes about that long, even while the network is fast.',
+    'A timeout of 1.7 seconds outlasts the longest gap between two heartbeats, which is just over 1.6. But detecting a crash then takes about that long, even while the network is fast.',
   earlierPractice: [
     'Here the timeout is fixed again, but at 2 seconds. Is that enough to avoid false positives? Press Play, and think about what it costs.',
   ],

@@ -31,7 +31,7 @@ const detector = (protocol: string, params: object): Omit<Question, 'claim'> => 
     params: { ...params, latencyMinTicks: 1, latencyMaxTicks: 2 },
     actions: [{ at: SLOW_TICK, kind: 'latency', minTicks: 1, maxTicks: 60 }],
   },
-  viewState: { view: 'graph', focus: WATCHED, muted: ['message beat'] },
+  viewState: { view: 'graph', focus: WATCHED, muted: ['message beat', 'message push'] },
   roundsPerSecond: 8,
   askedTick: SLOW_TICK,
   lastRound: LAST_TICK / TICKS_PER_ROUND,
@@ -41,7 +41,6 @@ const detector = (protocol: string, params: object): Omit<Question, 'claim'> => 
     countFalsePositivesBetween(played, LATE_TICK, tick) < ADAPTED_BELOW ? ADAPTS : CONTINUES,
   ],
   figures: (played, tick) => ({
-    all: { value: countFalsePositivesBetween(played, SLOW_TICK, tick), unit: 'count' },
     early: { value: countFalsePositivesBetween(played, SLOW_TICK, EARLY_END_TICK), unit: 'count' },
     middle: { value: countFalsePositivesBetween(played, EARLY_END_TICK, LATE_TICK), unit: 'count' },
     late: { value: countFalsePositivesBetween(played, LATE_TICK, tick), unit: 'count' },
@@ -77,8 +76,9 @@ export const lesson: Lesson = {
     viewState: { ...DEADLINE, focus: 5, story: { ...DEADLINE.story, observer: 8 } },
     startTick: LAST_TICK,
     slider: {
-      range: { name: 'tFailMs', minimum: 500, maximum: 2000, step: 100 },
-      threshold: 1600,
+      // At 1.6 s the longest gap would end in the very tick of its timeout, and be drawn across the line.
+      range: { name: 'tFailMs', minimum: 500, maximum: 2100, step: 200 },
+      threshold: 1700,
       valueIn: ({ params }) => Number(params.tFailMs),
       scenarioWith: (tFailMs) => detector('all-to-all', { tFailMs }).scenario,
     },

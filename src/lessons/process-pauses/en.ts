@@ -5,8 +5,8 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'n5 has been paused for 10 seconds. This can happen to any process, for example on an overloaded computer. By now, all the other nodes have marked n5 stale. It is about to resume.',
-      question: 'Which nodes will n5 mark stale when it resumes?',
+        'n5 has been paused for almost 10 seconds. This can happen to any process, for example on an overloaded computer. The timeout is 5 seconds, so all the others presume n5 dead. It is about to resume.',
+      question: 'Which nodes will n5 presume dead when it resumes?',
       choices: [
         {
           answer: 'None: it knows that it was paused',
@@ -21,15 +21,16 @@ export const en: LessonText = {
           reply: 'Correct.',
         },
       ],
-      happened: '{doubters} had marked n5 stale. When it resumed, n5 marked {doubted} stale.',
+      happened: 'n5 marked {doubted} stale, so it presumes them all dead.',
+      picture: 'In Matrix, n5’s row is its own list. Its column is what the others hold for n5.',
       why: 'While n5 was paused, its clock kept running, but its member list was not updated. When it resumes, all the other timestamps are at least 10 seconds old, well past the timeout. To n5, all the others seem to have failed at once. Each of these is a false positive.',
       source: 'Dadgar et al. 2018',
     },
   ],
   practice:
-    'The timeout is 5 seconds. How short a pause is enough for a false positive? Drag the Pause slider up until a node marks n5 stale.',
+    'The timeout is 5 seconds. How short a pause is enough for a false positive? Drag the Pause slider up until n11 marks n5 stale.',
   modelAnswer:
-    'In this run, 3 seconds are enough. n5’s next timestamp still has to spread, and reaches one node too late. So a timeout must cover the pause and the time to spread.',
+    'In this run, 3 seconds are enough. n5’s next timestamp still has to spread, and reaches n11 too late. So a timeout must cover the pause and the time to spread.',
   earlierPractice: [
     'Here n5 is paused for only 3 seconds. Is any node marked stale? Press Play.',
     'Here n5 is paused for only 2 seconds. Is any node marked stale? Press Play.',

@@ -12,17 +12,31 @@ export const en: LessonText = {
         'One half cannot tell the other in one round. Targets are random, so many messages go to nodes that know.',
       ],
       happened: 'Push took {rounds} to get from half of the nodes to all of them.',
+      picture: 'The bracket spans these rounds. The bars count wasted messages.',
       why: 'With push, the last few nodes can only wait to be contacted. Targets are picked at random, so most messages go to nodes that already know the rumour. Even near the end, a round misses over a third of the remaining nodes on average.',
+      earlier: [
+        {
+          question: 'How many more rounds until all nodes know it?',
+          happened: 'Push took {rounds} to get from half of the nodes to all of them.',
+        },
+      ],
       source: 'Demers et al. 1987',
     },
     {
       scene:
-        'Now no node sends the rumour unless it is asked. In every round, each node asks one random node for updates. This is called pull.',
+        'Now no node sends the rumour unless it is asked. In every round, each node asks one random node for updates. This is called pull. Again, more than half of the nodes already know the rumour.',
       question: 'How many rounds does pull need to get from half of the nodes to all of them?',
       hint: 'A node stays uninformed only if it asks another uninformed node. So their share is squared each round: 1/2, 1/4, 1/16.',
       mistakes: ['That is how long push takes. With pull, a node does not have to wait until it is picked.'],
       happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
+      picture: 'The two curves start alike. Their brackets span the second half.',
       why: 'With pull, the remaining nodes fetch the rumour themselves. Near the end, almost every node knows it, so almost every request succeeds. At the start, pull is no faster than push: both roughly double the informed nodes each round. Combining the two, called push-pull, is faster than either.',
+      earlier: [
+        {
+          question: 'How many rounds does pull need to get from half of the nodes to all of them?',
+          happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
+        },
+      ],
       source: 'Demers et al. 1987',
     },
   ],
@@ -47,7 +61,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The bars under the bracket: in the last round, 60 of 62 messages go to nodes that already know.',
+      'The bars under the bracket: in the last round, 62 of 63 messages go to nodes that already know.',
       'The two brackets. With pull, the dotted line shows that hardly a node asks in vain at the end. Work out ½, ¼, 1/16, 1/256 on the board.',
     ],
   },

@@ -14,6 +14,8 @@ const RUMOUR = { member: 0, stamp: 1 }
 const NODES = 64
 const HALF = NODES / 2
 const CURVE = { view: 'spread', chart: 'curve' }
+/** With this seed, both runs are typical: they double at first, and part only in the second half. */
+const SEED = 299
 /** The two runs share a cursor, and push has reached all nodes by then. */
 const COMPARED_TICK = 110
 
@@ -35,7 +37,10 @@ const roundsFromHalf = (played: ScenarioTrace, tick: number): number => {
   return half < 0 ? 0 : known.length - 1 - half
 }
 
-const question = (): Omit<Question, keyof LessonSetup | 'askedTick' | 'claim'> => ({
+const question = (): Omit<Question, keyof LessonSetup | 'claim'> => ({
+  version: 2,
+  // In both runs, more than half of the nodes know it by then, for the first time.
+  askedTick: 60,
   lastRound: 40,
   form: { kind: 'number', unit: 'rounds', minimum: 1, maximum: 16, step: 1 },
   end: (played) => tickWhenAllInformed(played, RUMOUR),
@@ -47,19 +52,17 @@ const question = (): Omit<Question, keyof LessonSetup | 'askedTick' | 'claim'> =
 export const lesson: Lesson = {
   questions: [
     {
-      ...spreading('push', 3),
+      ...spreading('push', SEED),
       ...question(),
-      askedTick: 60,
       evidence: () => CURVE,
       accepted: [4, 7],
       mistakes: [[1, 1]],
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 4 },
     },
     {
-      ...spreading('pull', 3),
+      ...spreading('pull', SEED),
       ...question(),
-      askedTick: 50,
-      evidence: () => ({ ...CURVE, comparedWith: spreading('push', 3), tick: COMPARED_TICK }),
+      evidence: () => ({ ...CURVE, comparedWith: spreading('push', SEED), tick: COMPARED_TICK }),
       accepted: [2, 3],
       mistakes: [[4, 7]],
       claim: { minPercent: 95, holds: ([rounds = 0]) => rounds <= 3 },

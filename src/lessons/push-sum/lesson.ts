@@ -66,7 +66,6 @@ export const lesson: Lesson = {
       ...PAIR,
       askedTick: 1,
       lastRound: 1,
-      isAboutThisRun: true,
       form: { kind: 'choice', choices: CHOICES.length },
       end: endAtTick(ARRIVED_TICK),
       finalStep: (played) => firstStep(played, 0, ({ kind }) => kind === 'deliver'),
@@ -86,7 +85,7 @@ export const lesson: Lesson = {
       ...settling,
       form: { kind: 'number', unit: 'count', minimum: 0, maximum: 12, step: 0.5 },
       mistakes: [[0, 3]],
-      evidence: () => ({ view: 'spread', chart: 'weights' }),
+      evidence: () => ({ view: 'graph', beside: 'spread', chart: 'weights' }),
       answer: (played, tick) => [settling.figures(played, tick).weight?.value ?? 0],
       claim: {
         minPercent: 95,
@@ -96,6 +95,7 @@ export const lesson: Lesson = {
     {
       ...six([{ at: 3, kind: 'drop', from: 4, seq: 0 }]),
       ...settling,
+      viewState: { view: 'graph', selected: 4 },
       askedTick: 2,
       evidence: () => ({ view: 'spread', chart: 'table' }),
       pauses: (played) => [firstStep(played, 0, ({ kind }) => kind === 'drop')],

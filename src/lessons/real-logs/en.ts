@@ -5,8 +5,8 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These are the logs of five real Serf agents, which run SWIM. Four have logged “Suspect web-2”, one second after another. The suspicion timeout is at least 4 seconds.',
-      question: 'When will the four log that web-2 has failed?',
+        'These are the logs of five real Serf agents, which run SWIM. Four have logged “Suspect web-2”, one second after another. The suspicion timeout is at least 4 seconds. Serf calls a member that is declared dead “failed”.',
+      question: 'When will the four declare web-2 dead?',
       choices: [
         {
           answer: 'One second after another, as they suspected it',
@@ -18,13 +18,14 @@ export const en: LessonText = {
           reply: 'The first one gossips the failure. Serf logs it on every agent that hears of it.',
         },
       ],
-      happened: '{observers} logged the failure in the same second, {after} after the first suspicion.',
-      why: 'An agent logs “Suspect” only when its own probe fails. The others had already heard of the suspicion by gossip, which Serf does not log. When the first timeout expires, the failure spreads by gossip too. Logs show only part of what a cluster does.',
+      happened: '{observers} declared it dead in the same second, {after} after the first suspicion.',
+      picture: 'Each line is one agent’s log about web-2.',
+      why: 'An agent logs “Suspect” only when its own probe fails. The others had already heard of the suspicion by gossip, which Serf does not log. When the first timeout expires, the verdict spreads by gossip too. Logs show only part of what a cluster does.',
       source: 'Das et al. 2002',
     },
     {
       scene:
-        'All four agents have declared web-2 failed. We also have the log of web-2 itself. It has written nothing since the cluster started.',
+        'All four agents have declared web-2 dead. We also have the log of web-2 itself. It has written nothing since the cluster started.',
       question: 'Which cause does its silent log rule out?',
       choices: [
         {
@@ -37,8 +38,8 @@ export const en: LessonText = {
         },
         { answer: 'web-2 cannot be running with its network cut', reply: 'Correct.' },
       ],
-      happened:
-        'web-2 suspected nobody. After {after} it refuted the suspicion, and {observers} marked it live.',
+      happened: 'web-2 suspected nobody. Later, {observers} saw it alive again.',
+      picture: 'The shaded line is the log of web-2 itself.',
       why: 'An agent that is cut off keeps probing, and logs that it suspects the others. The log of web-2 was silent, so it was not running. In fact, we had paused it. When it resumed, it raised its incarnation number to refute the suspicion. Always read the log of the accused, too.',
       source: 'Dadgar et al. 2018',
     },
@@ -56,8 +57,8 @@ export const en: LessonText = {
           reply: 'They waited for one from web-2 too. The timeout is the same for both.',
         },
       ],
-      happened:
-        'The suspicion lasted {killed} for web-4 and {paused} for web-2. Serf logs only whole seconds.',
+      happened: 'web-4 was declared dead after {killed}, and web-2 after {paused}.',
+      picture: 'Each line is what the logs say about one agent, in whole seconds.',
       why: 'A failure detector sees only missing replies, so it treats a pause and a crash alike. “Failed” in a log is a belief, not a fact. Later lines settle it: web-2 came back without a restart, and web-4 stayed silent.',
       source: 'Chandra and Toueg 1996',
     },

@@ -93,7 +93,6 @@ function whatIsRuledOut(): Question {
   )
   return aboutLogs(firstMs(returns) - 1, lastMs(returns), suspectsOthers ? CRASH : NETWORK, NETWORK, {
     observers: { value: countObservers(returns), unit: 'nodes' },
-    after: { value: firstMs(returns) - suspectedMs(PAUSED), unit: 'ms' },
   })
 }
 

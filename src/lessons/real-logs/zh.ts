@@ -5,8 +5,8 @@ export const zh: LessonText = {
   questions: [
     {
       scene:
-        '这是五个真实 Serf 节点的日志，它们运行 SWIM 协议。其中四个每隔一秒先后记录了“Suspect web-2”。怀疑超时至少为 4 秒。',
-      question: '这四个节点何时会记录 web-2 已失效？',
+        '这是五个真实 Serf 节点的日志，它们运行 SWIM 协议。其中四个每隔一秒先后记录了“Suspect web-2”。怀疑超时至少为 4 秒。Serf 把被判定失效的成员记为“failed”。',
+      question: '这四个节点何时会判定 web-2 失效？',
       choices: [
         {
           answer: '与怀疑时一样，每隔一秒先后记录',
@@ -18,7 +18,8 @@ export const zh: LessonText = {
           reply: '第一个节点会传播失效消息。每个收到消息的 Serf 节点都会记录。',
         },
       ],
-      happened: '首次怀疑 {after}后，{observers}在同一秒内记录了失效。',
+      happened: '首次怀疑 {after}后，{observers}在同一秒内判定它失效。',
+      picture: '每条横线是一个节点关于 web-2 的日志。',
       why: '节点只在自己的探测失败时才记录“Suspect”。其他节点早已通过 Gossip 得知这一怀疑，但 Serf 不记录这一步。第一个超时到期后，失效消息同样通过 Gossip 传播。日志只反映集群行为的一部分。',
       source: 'Das 等，2002',
     },
@@ -30,7 +31,8 @@ export const zh: LessonText = {
         { answer: '不可能是 web-2 暂停', reply: '暂停的进程不会写日志，所以仅凭这一点无法排除。' },
         { answer: '不可能是 web-2 仍在运行但网络中断', reply: '正确。' },
       ],
-      happened: 'web-2 没有怀疑任何节点。{after}后它反驳了怀疑，{observers}将它标记为存活。',
+      happened: 'web-2 没有怀疑任何节点。后来，{observers}重新认为它存活。',
+      picture: '带底色的横线是 web-2 自己的日志。',
       why: '网络中断的节点会继续探测，并记录它对其他节点的怀疑。web-2 的日志是空白的，说明它没有运行。事实上，我们暂停了它。恢复后，它增大 incarnation 编号以反驳怀疑。排查时务必查看被怀疑节点的日志。',
       source: 'Dadgar 等，2018',
     },
@@ -42,7 +44,8 @@ export const zh: LessonText = {
         { answer: '大致相同', reply: '正确。' },
         { answer: '长得多：它们要等待反驳', reply: '它们同样等待过 web-2 的反驳。两者的超时相同。' },
       ],
-      happened: '对 web-4 的怀疑持续了 {killed}，对 web-2 为 {paused}。Serf 的日志只精确到秒。',
+      happened: 'web-4 在 {killed}后被判定失效，web-2 是 {paused}。',
+      picture: '每条横线是各日志对一个节点的记录，只精确到秒。',
       why: '故障检测器只能看到应答缺失，因此对暂停和宕机的处理相同。日志中的“失效”是一种判断，而不是事实。之后的日志给出了答案：web-2 未经重启就恢复了，而 web-4 始终没有动静。',
       source: 'Chandra 与 Toueg，1996',
     },

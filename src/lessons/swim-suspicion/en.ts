@@ -5,22 +5,23 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These nodes run SWIM, and send no heartbeats. Once a second, each node pings one other node and waits for an ack. Messages can get lost, so one missing ack proves little. Each node’s table holds a state and an incarnation number for every member. n5 is about to be killed: watch its state.',
+        'These nodes run SWIM. Once a second, each pings one other node and waits for an ack. Messages can get lost, so one missing ack proves little. n5 is about to be killed: watch its state in the tables.',
       question: 'In which order will these five things happen?',
       events: [
-        'A suspicion timer runs out: n5 is declared dead',
-        'Three others are asked to ping n5 (indirect probe)',
+        'A timer runs out: n5 is declared dead',
+        'Three others are asked to ping n5',
         'Every table shows n5 as suspect',
         'A node pings n5 and gets no ack',
         'One table shows n5 as suspect',
       ],
-      happened: 'n5 was suspected after {suspected}, and declared dead after {declared}.',
-      why: 'The ack may have been lost, so three other nodes also ping n5: an indirect probe. That can fail too, so n5 is only suspected at first. Each node that learns of the suspicion starts a suspicion timer. Until the timer runs out, n5 can still show that it is alive.',
+      happened: 'n5 was first suspected, and later declared dead.',
+      picture: 'Read the five events from left to right, starting with n0’s ping.',
+      why: 'The ack may have been lost, so a ping-req asks three others to try: an indirect probe. That can fail too, so n5 is only suspected at first. Each node that learns of it starts a suspicion timer. Until the timer runs out, n5 can still show that it is alive.',
       source: 'SWIM: Das et al. 2002',
     },
     {
       scene:
-        'This time n5 was not killed, but paused for 5 seconds. The other tables show it as suspect, and their suspicion timers are running. Now it resumes. Watch its incarnation number.',
+        'This time n5 was not killed, but paused for 5 seconds. n3’s ping failed. Now the other tables show n5 as suspect, and their suspicion timers are running. n5 is about to resume. Watch the number beside its state, its incarnation number.',
       question: 'What makes the others list n5 as alive again?',
       choices: [
         {
@@ -36,7 +37,7 @@ export const en: LessonText = {
           reply: 'A message with the old incarnation number may predate the suspicion. So it proves nothing.',
         },
       ],
-      happened: '{after} later, every table showed n5 as alive again.',
+      happened: 'Every table now shows n5 as alive, with incarnation 1.',
       why: 'n5 learns that it is suspected. It increases its incarnation number, which no other node may change, and announces that it is alive. An update with a higher incarnation number overrides the suspicion. It spreads from table to table and stops each suspicion timer.',
       source: 'SWIM: Das et al. 2002',
     },
@@ -65,7 +66,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'The ping without an ack, and the three ping-reqs. In Space–time, read the five events from left to right.',
-      'n5’s refutation, with incarnation #1. Follow its arrows: each one ends a suspicion.',
+      'The step in which n5 raises its incarnation number. Wherever the 1 arrives, it ends a suspicion.',
     ],
   },
 }

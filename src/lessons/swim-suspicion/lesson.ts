@@ -6,13 +6,7 @@ import { frameAt } from '../../sim/trace/derived.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { KeyStep, Lesson, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
-import {
-  durationBetween,
-  firstEvent,
-  firstStep,
-  tickAfterConvergence,
-  tickAfterEvent,
-} from '../trace-queries.ts'
+import { firstEvent, firstStep, tickAfterConvergence, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -96,14 +90,7 @@ export const lesson: Lesson = {
         story: { rangeMs: [9800, 17_800], omit: ['losses', 'values'] },
       }),
       showsPartialAnswer: true,
-      figures: (played, tick) => ({
-        suspected: durationBetween(
-          played,
-          SILENT_TICK,
-          firstEvent(played, 'first-noticed', SILENT)?.tick ?? tick,
-        ),
-        declared: durationBetween(played, SILENT_TICK, firstEvent(played, 'declared', SILENT)?.tick ?? tick),
-      }),
+      figures: () => ({}),
       claim: { minPercent: 95, holds: (order) => order.join() === IN_ORDER.join() },
     },
     {
@@ -122,11 +109,7 @@ export const lesson: Lesson = {
       pauses: (played) => [firstStep(played, RESUME_TICK, ({ after }) => hasRefuted(played, after), SILENT)],
       // With some seeds it is never suspected, or is declared dead. No choice fits then.
       answer: (played, tick) => (hasRefuted(played, tick) ? [BY_REFUTING] : []),
-      figures: (played, tick) => ({ after: durationBetween(played, RESUME_TICK, tick) }),
-      evidence: () => ({
-        view: 'space-time',
-        story: { rangeMs: [14_600, 16_400], omit: ['probes', 'losses', 'brackets'] },
-      }),
+      figures: () => ({}),
       claim: { minPercent: 95, holds: ([how]) => how === BY_REFUTING },
     },
   ],

@@ -5,23 +5,25 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'All 10 nodes are healthy. Once a second, each node sends its member list to one other node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale.',
-      question: 'On average, what percentage of the other members does a node mark stale?',
+        'These 10 healthy nodes have just started. Once a second, each sends its member list to one other node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. When it is 5 seconds old, its entry is stale: the member is presumed dead.',
+      question: 'At any one moment, what percentage of a node’s entries is stale, on average?',
       hint: 'Compare the timeout with the time to spread. After 5 seconds, a timestamp has reached most nodes, but not all.',
       mistakes: ['No node has failed, but a node cannot see that. It sees only the age of a timestamp.'],
-      happened: 'On average, each node wrongly marked {share} of the others stale.',
-      why: 'A timestamp ages while it travels from node to node. Gossip is random, so a timestamp sometimes turns 5 seconds old before a newer one arrives. The node then marks a healthy member stale: a false positive. The fewer false positives a failure detector produces, the higher its accuracy.',
+      happened: 'On average, {share} of the entries were wrongly stale.',
+      picture: 'The bars sort the entries by age. Those past the timeout add up to the answer.',
+      why: 'A timestamp ages while it travels from node to node. Gossip is random, so one sometimes turns 5 seconds old before a newer one arrives. A healthy member is then presumed dead: a false positive. The fewer false positives a failure detector produces, the higher its accuracy.',
       source: 'adapted from van Renesse et al. 1998',
     },
     {
       scene:
-        'Now there are 40 nodes. A new timestamp needs 5 to 6 seconds to reach half of them. The timeout is still 5 seconds.',
-      question: 'What percentage is wrongly marked stale now?',
+        'Now there are 40 nodes. The outlined column is what they hold for n0. A new timestamp needs 5 to 6 seconds to reach half of them. The timeout is still 5 seconds.',
+      question: 'What percentage is stale now, at any one moment?',
       hint: 'Compare the timeout with the time to spread. After 5 seconds, a timestamp has reached only about half of the nodes.',
       mistakes: [
         'That is the share with 10 nodes. The timeout is the same, but a timestamp now takes longer to spread.',
       ],
-      happened: 'With {nodes}, each wrongly marked {share} of the others stale on average.',
+      happened: 'With {nodes}, {share} were wrongly stale on average.',
+      picture: 'With 40 nodes, the ages have moved past the same timeout.',
       why: 'In a larger cluster, a timestamp needs more rounds to reach every node. It is older when it arrives, and often expires before the next one comes. So the right timeout depends on more than the network. To keep the same accuracy, the timeout must grow with the cluster.',
       source: 'adapted from van Renesse et al. 1998',
     },

@@ -24,6 +24,7 @@ export const en: LessonText = {
         'Four times the nodes need not take four times as long. Count the hops from corner to corner.',
       ],
       happened: 'All {nodes} knew it after {rounds}.',
+      picture: 'The shaded path leads from n0 to the far corner, n63.',
       why: 'The longest distance in a topology is its diameter. Here it is 14 hops, about the same as on a line of 16 nodes. So the grid informs four times as many in about the same time, which grows with √n. One random link for each node shrinks the diameter, and brings the growth back to log n.',
       source: 'Feige et al. 1990',
     },

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. A counter that has not grown for 8 seconds times out. In this example, its row is then removed at once. n5 has just been killed: watch its counter.',
+        'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. An unknown member in a received list is added. A counter that has not grown for 8 seconds times out, and here its row is removed at once. n5 has just been killed: watch its counter.',
       question: 'A minute later, does any table still show n5 as alive?',
       choices: [
         {
@@ -17,7 +17,8 @@ export const en: LessonText = {
           reply: 'Correct.',
         },
       ],
-      happened: 'In the last 10 rounds, {believers} still listed n5 as alive.',
+      happened: 'A minute later, {believers} still list n5 as alive.',
+      picture: 'Each line is one node’s row for n5 during that minute.',
       why: 'A node that has removed n5 receives a list from one that has not. It mistakes n5 for a new member, adds the row again and restarts the timeout. Then it passes the row on. The counter never grows, yet n5 keeps returning: a zombie.',
       source: 'van Renesse et al. 1998',
     },
@@ -36,8 +37,9 @@ export const en: LessonText = {
             'Stale rows are not sent. So by the time a node removes n5, no other node is still sending n5’s old counter.',
         },
       ],
-      happened: 'In the last 10 rounds, {believers} listed n5 as alive.',
-      why: 'The stale row acts as a tombstone: a record that the member is gone. A node that still has it knows that the old heartbeat counter is nothing new. By the time a tombstone is removed, every node has stopped sending the row. So nothing can bring n5 back.',
+      happened: 'Every node has removed n5, and it stays removed.',
+      picture: 'Each line turns stale, and is removed 8 seconds later. No arrow brings n5 back.',
+      why: 'The stale row acts as a tombstone: a record that the member is gone. A node that still has it knows that the old heartbeat counter is nothing new. By the time a tombstone is removed, every node has stopped sending the row. So no new list can bring n5 back.',
       source: 'van Renesse et al. 1998',
     },
   ],

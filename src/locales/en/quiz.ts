@@ -21,7 +21,7 @@ const DELAY =
   'All nodes stay healthy, but the network slows down, and the delay varies from message to message, up to 1.5 seconds. What happens to the false positives?'
 const SERF = 'A cluster has five Serf agents, which run SWIM.'
 const REPLICAS =
-  'Each of six nodes holds a replica of the data, and compares it with a random node’s in every round. This is anti-entropy.'
+  'Each of six nodes holds a replica of the data, and compares it with a random node’s in every round. Both keep the value with the newer version, which is the time of its write. This is anti-entropy.'
 const SAMPLING =
   'In peer sampling, each of 32 nodes knows only 8 others, its partial view. In every round it sends one of them a few entries, including a new one for itself, and gets a few back.'
 const POLICIES =
@@ -49,8 +49,8 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `${timestamps(6)} All nodes keep running, and all clocks are right. The link between n0 and n5 is cut in both directions, and all other links work. Who will mark n5 stale?`,
   ],
   patience: [
-    `Once a second, each of 10 healthy nodes sends its member list to one random node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. ${STALE} On average, what percentage of the other members does a node mark stale?`,
-    `Once a second, each of 40 healthy nodes sends its member list to one random node. A new timestamp needs 5 to 6 seconds to reach half of the nodes. ${STALE} On average, what percentage of the other members does a node mark stale?`,
+    `Once a second, each of 10 healthy nodes sends its member list to one random node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. ${STALE} At any one moment, what percentage of the other members does a node list as stale, on average?`,
+    `Once a second, each of 40 healthy nodes sends its member list to one random node. A new timestamp needs 5 to 6 seconds to reach half of the nodes. ${STALE} At any one moment, what percentage of the other members does a node list as stale, on average?`,
   ],
   growing: [
     `${SHORT} In a cluster of 8, every node detects a failure within that time. In a cluster of 32, n5 has just been killed. How long until all the others have detected the failure?`,
@@ -69,7 +69,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `${timestamps(12)} The process n5 has been paused for 10 seconds, and all the others have marked it stale. Which nodes will n5 mark stale when it resumes?`,
   ],
   clock: [
-    `${timestamps(6)} Each node writes and checks timestamps with its own clock. All nodes keep running, but n3’s clock is set back by 6 seconds. Who will be marked stale?`,
+    `${timestamps(6)} Each node writes and checks timestamps with its own clock, and a timestamp never goes back. All nodes keep running, but n3’s clock is set back by 6 seconds. Who will be marked stale?`,
     `${timestamps(6)} Each node writes and checks timestamps with its own clock. n3’s clock is set 60 seconds ahead, and a second later n3 is killed. How long after the kill have all nodes detected the failure?`,
   ],
   zombies: [
