@@ -85,11 +85,13 @@ export function GraphView({ run }: SessionProps) {
     if (isDense && selected !== null) reach(selected)
   }, [isDense, selected, reach])
   const isWalking = useRef(false)
-  // Position any button that React has just created, and focus it if an arrow key has just moved to its node.
+  // Position the buttons, and focus one if an arrow key has just moved to its node. Of those that wait for the graph to
+  // come to rest, only the new ones need a place.
   useLayoutEffect(() => {
     const input = renderer.current?.input
     const buttons = stage.current?.querySelectorAll<HTMLElement>('.graph-node') ?? []
-    for (const button of buttons) if (input && !button.style.width) placeButton(button, input)
+    const lags = stage.current?.hasAttribute('data-moving')
+    for (const button of buttons) if (input && !(lags && button.style.width)) placeButton(button, input)
     if (isWalking.current)
       stage.current?.querySelector<HTMLElement>(`[data-node="${stop}"]`)?.focus({ preventScroll: true })
     isWalking.current = false

@@ -11,7 +11,7 @@ import { watchRoom } from './room.ts'
 import { radiusOf, type SceneInput } from './scene-input.ts'
 
 /**
- * The most node buttons to reposition on every frame. Moving more would slow the animation, so they are
+ * The most node buttons that follow moving nodes. Moving more would slow the animation, so they are
  * updated only once the graph is at rest.
  */
 const MAX_MOVING_BUTTONS = 32
@@ -68,6 +68,11 @@ export function useRenderer(
       buttons.length > MAX_MOVING_BUTTONS && !(input.cluster.motion === 'still' && current.isAtRest)
     box.toggleAttribute('data-moving', lags)
     if (lags) return
+    // During playback, only a button with a visible ring follows every frame. The others move when the view renders.
+    if (input.cluster.motion === 'playing' && !current.isAtRest) {
+      for (const button of buttons) if (button.matches(':hover, :focus-visible')) placeButton(button, input)
+      return
+    }
     placed.current = input.positions
     for (const button of buttons) placeButton(button, input)
   })

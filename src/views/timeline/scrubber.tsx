@@ -1,17 +1,8 @@
 /** The timeline's slider, which moves the cursor. */
-import {
-  type KeyboardEvent,
-  useEffect,
-  useEffectEvent,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type KeyboardEvent, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { TrackProps } from '../../model/track.ts'
 import type { Controls } from '../../session/player/controls.ts'
 import { useHeld } from '../../ui/hooks/use-held.ts'
-import { addPainter, requestPaint } from '../../ui/painters.ts'
 import './timeline.css'
 
 interface Props extends TrackProps {
@@ -21,14 +12,13 @@ interface Props extends TrackProps {
 /** The cursor's slider. Drag it, or step with the arrow keys. */
 export function Scrubber({ controls, track, width }: Props) {
   const { span } = track
-  const seeker = useMemo(() => createSeeker(controls), [controls])
+  const [dragged, setDragged] = useState<number | null>(null)
+  const seek = useMemo(() => createSeeker(controls, setDragged), [controls])
   const input = useRef<HTMLInputElement>(null)
-  const past = useRef<HTMLDivElement>(null)
-  const thumb = useRef<HTMLDivElement>(null)
 
   const catchUp = (): void => {
     // React sees only writes to `value`, and ignores an input that returns to the last value that it saw.
-    if (input.current && !seeker.isBusy()) input.current.value = String(Math.floor(controls.position))
+    if (input.current && dragged === null) input.current.value = String(Math.floor(controls.position))
   }
   const updateInput = useEffectEvent(catchUp)
   // Moving the invisible native thumb costs a layout, and screen readers read out each move. So during playback it
@@ -43,18 +33,6 @@ export function Scrubber({ controls, track, width }: Props) {
     if (hasJustFocused) setJustFocused(false)
   })
 
-  useEffect(() => {
-    let painted = Number.NaN
-    return addPainter(() => {
-      if (!controls.isAnimating) updateInput()
-      const fraction = Math.min(1, controls.position / span)
-      if (fraction === painted || seeker.isBusy()) return
-      painted = fraction
-      if (past.current) past.current.style.transform = `scaleX(${fraction})`
-      if (thumb.current) thumb.current.style.transform = `translateX(${fraction * width}px)`
-    })
-  }, [controls, seeker, span, width])
-
   const moveByKey = (event: KeyboardEvent): void => {
     // The browser handles the other keys, starting from the input's value.
     catchUp()
@@ -63,15 +41,14 @@ export function Scrubber({ controls, track, width }: Props) {
     event.preventDefault()
     controls.step(steps)
   }
-  const drag = (position: number): void => {
-    if (thumb.current) thumb.current.style.transform = `translateX(${(position / span) * width}px)`
-    seeker.seek(position)
-  }
+  // The thumb moves with the page's text. Moving it on every frame would make the browser restyle the page each time.
+  const shareOf = (position: number): number => Math.min(1, position / span)
+  const share = shareOf(dragged ?? controls.position)
   return (
     <div className="scrubber">
       <div className="track">
-        <div className="settled" style={{ transform: `scaleX(${Math.min(1, controls.end / span)})` }} />
-        <div className="past" ref={past} />
+        <div className="settled" style={{ transform: `scaleX(${shareOf(controls.end)})` }} />
+        <div className="past" style={{ transform: `scaleX(${share})` }} />
       </div>
       <input
         ref={input}
@@ -86,9 +63,9 @@ export function Scrubber({ controls, track, width }: Props) {
         onPointerEnter={() => setPointedAt(true)}
         onPointerLeave={() => setPointedAt(false)}
         onKeyDown={moveByKey}
-        onChange={(event) => drag(event.target.valueAsNumber)}
+        onChange={(event) => seek(event.target.valueAsNumber)}
       />
-      <div className="thumb" ref={thumb} aria-hidden="true" />
+      <div className="thumb" style={{ transform: `translateX(${share * width}px)` }} aria-hidden="true" />
     </div>
   )
 }
@@ -100,14 +77,14 @@ const KEYS: Readonly<Record<string, number>> = {
   ArrowDown: -1,
 }
 
-/** Serialises seeks during a drag: runs one at a time, and keeps only the latest pending one. */
-interface Seeker {
-  /** Whether a seek is in progress. */
-  isBusy(): boolean
-  seek(position: number): void
-}
-
-function createSeeker(controls: Controls): Seeker {
+/**
+ * Serialises seeks during a drag: runs one at a time, and keeps only the latest pending one. `onTarget` gets each
+ * target, and null once the cursor has arrived.
+ */
+function createSeeker(
+  controls: Controls,
+  onTarget: (position: number | null) => void,
+): (position: number) => void {
   let pending: number | null = null
   let busy = false
   const drain = async (): Promise<void> => {
@@ -120,14 +97,12 @@ function createSeeker(controls: Controls): Seeker {
       }
     } finally {
       busy = false
-      requestPaint()
+      onTarget(null)
     }
   }
-  return {
-    isBusy: () => busy,
-    seek(position) {
-      pending = position
-      if (!busy) void drain()
-    },
+  return (position) => {
+    pending = position
+    onTarget(position)
+    if (!busy) void drain()
   }
 }
