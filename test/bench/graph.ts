@@ -27,14 +27,17 @@ export async function benchGraph(
   sizes: readonly number[],
   repeats: number,
   beside: readonly string[] = [],
+  onlySlowdown?: number,
 ): Promise<GraphFigures[]> {
   const browser = await launchBrowser()
   const figures: GraphFigures[] = []
   try {
-    const cases = [
-      ...sizes.map((nodes) => ({ nodes, slowdown: 1, target: TARGET })),
-      ...SLOWED.sizes.map((nodes) => ({ ...SLOWED, nodes })),
-    ]
+    const cases = onlySlowdown
+      ? sizes.map((nodes) => ({ ...SLOWED, nodes, slowdown: onlySlowdown }))
+      : [
+          ...sizes.map((nodes) => ({ nodes, slowdown: 1, target: TARGET })),
+          ...SLOWED.sizes.map((nodes) => ({ ...SLOWED, nodes })),
+        ]
     for (const { nodes, slowdown, target } of cases) {
       const [graph, bare]: [number[], number[]] = [[], []]
       const others = beside.map((): number[] => [])

@@ -13,6 +13,7 @@
  *     npm run bench -- --only texts --repeats 0         time to open a link with a script, without frame rates
  *     npm run bench -- --only frames --views matrix --repeats 3
  *     npm run bench -- --only graph --cases 64,256      the graph's frame rate against a bare canvas, and any --beside URL
+ *     npm run bench -- --only graph --cases 12 --slowdown 8             only those sizes, on a thread that is slowed eight times
  *     npm run bench -- --only opening --beside URL      a first visit on a slow network, in turns with another build
  *     npm run bench -- --only waits --beside URL        the wait for a size's, a link's and a lesson's picture
  *     npm run bench -- --only react --beside URL        React's time while twelve nodes play on a slowed thread
@@ -56,6 +57,7 @@ const { values } = parseArgs({
     rounds: { type: 'string', default: '10000' },
     views: { type: 'string', default: '' },
     cases: { type: 'string', default: '' },
+    slowdown: { type: 'string', default: '0' },
     beside: { type: 'string', multiple: true, default: [] },
     brief: { type: 'boolean', default: false },
     engine: { type: 'string', default: '' },
@@ -88,6 +90,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
       (values.cases || '12,64,256,4096,10000').split(',').map(Number),
       Number(values.repeats),
       values.beside,
+      Number(values.slowdown),
     ),
   react: () => benchReact([url, ...values.beside], Number(values.repeats)),
   views: () => benchViews(url, Number(values.repeats)),
