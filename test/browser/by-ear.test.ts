@@ -1,7 +1,8 @@
 /** What a screen reader finds in the page, apart from the announcements. */
 import { setSpeed } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
-import { exposeText, listen, region } from './speech.ts'
+import { waitForLayout } from './frames.ts'
+import { exposeText, listen, ORCA_QUEUE_LIMIT, region, watchChanges } from './speech.ts'
 
 const roundOf = async (page: Page): Promise<number> => (await call(page, 'state')).round
 
@@ -54,6 +55,24 @@ for (const nodes of [12, 64])
     await expect.poll(async () => readout(await read())).toBe(`round ${await roundOf(page)}`)
     await expect(page.locator('.graph-text')).toHaveCSS('opacity', '1')
     expect(await read()).not.toContainEqual(texts.find((text) => text.startsWith('what n0 believes at')))
+  })
+
+for (const nodes of [12, 64])
+  test(`a pause at ${nodes} nodes makes too few changes to crowd out its announcement`, async ({ page }) => {
+    await openPage(page)
+    await expect(page.locator('.toast-place')).toBeAttached()
+    await call(page, 'load', { nodes })
+    await call(page, 'step', 10)
+    await setSpeed(page, 4)
+    await call(page, 'play')
+    await expect.poll(() => roundOf(page)).toBeGreaterThan(20)
+    const countChanges = await watchChanges(page)
+    await call(page, 'pause')
+    await expect(region(page)).toContainText(`round ${await roundOf(page)},`)
+    await waitForLayout(page)
+    const changes = await countChanges()
+    expect(changes, 'each node has a new description').toBeGreaterThan(nodes)
+    expect(changes).toBeLessThan(ORCA_QUEUE_LIMIT)
   })
 
 test('Next round changes the exposed text only at its end', async ({ page }) => {

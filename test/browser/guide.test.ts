@@ -5,7 +5,7 @@ import { setSpeed } from './controls.ts'
 import { beliefsOf, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
-import { listen, region } from './speech.ts'
+import { listen, ORCA_QUEUE_LIMIT, region, watchChanges } from './speech.ts'
 
 const TIMEOUT = '[data-setting="tFailMs"] input'
 
@@ -129,6 +129,7 @@ for (const [width, height] of [
           if (step === 'price') {
             // The announcement has given the conclusion already.
             await expect(control).toHaveAccessibleDescription('')
+            const countChanges = await watchChanges(page)
             await page.getByRole('button', { name: 'Kill n4 to measure it' }).click()
             for (const part of ['.trade-off', '.age-chart h3', '.stage-caption'])
               await expect(page.locator(part)).toContainText('n4')
@@ -136,6 +137,8 @@ for (const [width, height] of [
             const time = '2.9 s'
             await expect(page.locator('.guide')).toContainText(`took ${time}`)
             await expect(page.locator('.trade-off')).toContainText(`Detection time${time}`)
+            await waitForLayout(page)
+            expect(await countChanges()).toBeLessThan(ORCA_QUEUE_LIMIT)
           }
           const position = await page.locator('.position b').innerText()
           await (value ? control.fill(value) : control.click())

@@ -39,4 +39,38 @@ export async function exposeText(page: Page): Promise<() => Promise<string[]>> {
   }
 }
 
+/**
+ * Returns a function that counts the changes in the browser's accessibility tree since its last call, as a screen reader
+ * gets them: one for each new name, and one for each subtree that was added or removed.
+ */
+export async function watchChanges(page: Page): Promise<() => Promise<number>> {
+  const client = await page.context().newCDPSession(page)
+  const read = async () => {
+    const { nodes } = await client.send('Accessibility.getFullAXTree')
+    const byId = new Map(nodes.map((node) => [node.nodeId, node]))
+    const exposed = new Map<string, { parent: string; name: unknown }>()
+    const visit = (id: string, parent: string): void => {
+      const { ignored = true, role, name, childIds = [] } = byId.get(id) ?? {}
+      if (role?.value === 'InlineTextBox') return
+      if (!ignored) exposed.set(id, { parent, name: name?.value })
+      for (const child of childIds) visit(child, ignored ? parent : id)
+    }
+    visit(nodes[0].nodeId, '')
+    return exposed
+  }
+  let last = await read()
+  return async () => {
+    const before = last
+    last = await read()
+    const removed = [...before].filter(([id, { parent }]) => !last.has(id) && last.has(parent))
+    const changed = [...last].filter(([id, { parent, name }]) =>
+      before.has(id) ? before.get(id).name !== name : before.has(parent),
+    )
+    return removed.length + changed.length
+  }
+}
+
+/** Orca ignores an announcement that arrives while more changes than this are waiting. */
+export const ORCA_QUEUE_LIMIT = 100
+
 export const region = (page: Page) => page.locator('[aria-live=polite].unseen')

@@ -34,7 +34,8 @@ export function MemberList({ run, observer, isUnseen }: Props) {
   return (
     <>
       {list.summary && <p className="note figure">{list.summary}</p>}
-      <table className="member-list">
+      {/* To a screen reader, a new table is one change, and a patched one is several for each row. */}
+      <table className="member-list" key={isUnseen ? `${observer} ${frame.tick}` : undefined}>
         <caption>
           <Names>
             {t.members.caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
