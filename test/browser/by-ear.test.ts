@@ -1,5 +1,5 @@
 /** What a screen reader finds in the page, apart from the announcements. */
-import { setSpeed } from './controls.ts'
+import { setSpeed, showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 import { exposeText, listen, ORCA_QUEUE_LIMIT, region, watchChanges } from './speech.ts'
@@ -74,6 +74,38 @@ for (const nodes of [12, 64])
     expect(changes, 'each node has a new description').toBeGreaterThan(nodes)
     expect(changes).toBeLessThan(ORCA_QUEUE_LIMIT)
   })
+
+/** An element with its shadow root, which the test keeps because a closed one cannot be reached. */
+type Host = HTMLElement & { root?: ShadowRoot }
+
+test('a held block hides its slot with a wrapper, and its copy of an editor is only text', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    const { attachShadow } = Element.prototype
+    Element.prototype.attachShadow = function (init) {
+      const root = attachShadow.call(this, init)
+      Object.assign(this, { root })
+      return root
+    }
+  })
+  await openPage(page)
+  await showView(page, 'code')
+  const view = page.locator('#view-code')
+  await expect(view.locator('[contenteditable=true]')).toBeAttached()
+  const line = await view.locator('.cm-line').first().innerText()
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  // The view is held at its first change.
+  const changeAndRead = (element: Host): string => {
+    element.title = 'changed'
+    return element.root?.textContent ?? ''
+  }
+  await expect.poll(() => view.evaluate(changeAndRead)).toContain(line)
+  const count = (selector: string) =>
+    view.evaluate(({ root }: Host, wanted) => root.querySelectorAll(wanted).length, selector)
+  expect(await count('[aria-hidden=true] > slot')).toBe(1)
+  expect(await count('slot[aria-hidden], [contenteditable], [role=textbox]')).toBe(0)
+})
 
 test('Next round changes the exposed text only at its end', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })

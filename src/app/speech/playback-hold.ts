@@ -21,8 +21,8 @@ const CHANGES: MutationObserverInit = {
 const GROWTH = 1.5
 
 interface Shadow {
-  /** Shows the block's own content. */
-  readonly slot: HTMLSlotElement
+  /** Wraps the slot that shows the block's own content, because a slot may not have ARIA attributes. */
+  readonly original: HTMLElement
   readonly copy: HTMLElement
 }
 
@@ -34,14 +34,14 @@ export function holdChangingBlocks(): () => void {
   /** The number of elements that each block had when it was copied. */
   const held = new Map<Element, number>()
   const hold = (block: Element): void => {
-    const { slot, copy } = shadowOf(block)
+    const { original, copy } = shadowOf(block)
     copy.replaceChildren(...copyChildren(block))
-    slot.ariaHidden = 'true'
+    original.ariaHidden = 'true'
     held.set(block, sizeOf(block))
   }
   const release = (block: Element): void => {
-    const { slot, copy } = shadowOf(block)
-    slot.ariaHidden = null
+    const { original, copy } = shadowOf(block)
+    original.ariaHidden = null
     copy.replaceChildren()
     held.delete(block)
   }
@@ -74,18 +74,20 @@ function hasFocusInside(block: Element): boolean {
 function shadowOf(block: Element): Shadow {
   const known = shadows.get(block)
   if (known) return known
-  const shadow = { slot: document.createElement('slot'), copy: document.createElement('div') }
-  shadow.slot.style.cssText = 'all: inherit; display: contents'
+  const shadow = { original: document.createElement('div'), copy: document.createElement('div') }
+  const slot = shadow.original.appendChild(document.createElement('slot'))
+  for (const { style } of [shadow.original, slot]) style.cssText = 'all: inherit; display: contents'
   shadow.copy.style.cssText =
     'position: fixed; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; user-select: none'
-  block.attachShadow({ mode: 'closed' }).append(shadow.slot, shadow.copy)
+  block.attachShadow({ mode: 'closed' }).append(shadow.original, shadow.copy)
   shadows.set(block, shadow)
   return shadow
 }
 
 function copyChildren(parent: Element): Node[] {
   const isFolded = parent.matches('details:not([open])')
-  return [...parent.childNodes].flatMap((child) => {
+  // The editor is in an open shadow root. Those of the blocks are closed.
+  return [...(parent.shadowRoot ?? parent).childNodes].flatMap((child) => {
     if (!(child instanceof Element)) return child.cloneNode()
     return isFolded && child.localName !== 'summary' ? [] : (copyElement(child) ?? [])
   })
@@ -96,7 +98,9 @@ function copyElement(element: Element): HTMLElement | null {
   const { display, visibility } = getComputedStyle(element)
   if (display === 'none' || visibility === 'hidden' || element.ariaHidden === 'true') return null
   const isPlain = element.matches(`${CONTROLS}, details, output`) || !(element instanceof HTMLElement)
-  const copy = isPlain ? document.createElement('span') : (element.cloneNode() as HTMLElement)
+  // An editor becomes plain text too, but keeps its content.
+  const isText = isPlain || element.hasAttribute('contenteditable')
+  const copy = isText ? document.createElement('span') : (element.cloneNode() as HTMLElement)
   for (const name of ['tabindex', 'aria-live', 'popover']) copy.removeAttribute(name)
   // No style sheet reaches the copy, and words that only the layout separates would run together.
   copy.style.display = display
