@@ -68,7 +68,7 @@ export interface Prompt {
   /** How often the user has asked to hear it again. */
   readonly repeats: number
   /** Says what is new in a comparison. The run's own narrator then tells only the faults. It returns null while it cannot tell yet. */
-  readonly narrate: (() => string | null) | null
+  readonly narrate: ((isRepeated: boolean) => string | null) | null
 }
 
 export const NO_PROMPT: Prompt = { text: '', action: '', isNarration: false, repeats: 0, narrate: null }

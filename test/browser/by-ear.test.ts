@@ -1,5 +1,5 @@
 /** What a screen reader finds in the page, apart from the announcements. */
-import { setSpeed, showView } from './controls.ts'
+import { setSpeed, showPage, showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 import { exposeText, listen, ORCA_QUEUE_LIMIT, region, watchChanges } from './speech.ts'
@@ -243,7 +243,8 @@ test('each arrow key changes the value of a lesson’s curve, which is what make
   }
 })
 
-test('a race is spoken', async ({ page }) => {
+/** Races two timeouts until the answer is announced. */
+async function race(page: Page): Promise<void> {
   await openPage(page)
   await page.locator('.compare-button').click()
   await page.getByRole('button', { name: /^What does a shorter timeout change/ }).click()
@@ -251,6 +252,36 @@ test('a race is spoken', async ({ page }) => {
   const speed = page.getByRole('combobox', { name: 'Speed' })
   await speed.selectOption({ label: '4 rounds/s' })
   await expect(region(page)).toContainText('a crash is detected sooner')
+}
+
+test('a race is spoken, and F2 repeats its question and its answer', async ({ page }) => {
+  await race(page)
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await expect(region(page)).toContainText(/^round \d+/)
+  const heard = await listen(page)
+  for (let presses = 0; presses < 2; presses++) await page.keyboard.press('F2')
+  await expect
+    .poll(async () => (await heard()).at(-1))
+    .toMatch(/What does a shorter timeout change\? With Timeout 2.5\ss, a crash is detected sooner/)
+})
+
+test('after a race and its experiment, only the lesson is spoken', async ({ page }) => {
+  await race(page)
+  await page.getByRole('button', { name: 'Measure over many runs' }).click()
+  await showPage(page, 'lessons')
+  const spoken = await page.evaluateHandle(() => {
+    const texts = new Set<string>()
+    new MutationObserver(() => {
+      for (const element of document.querySelectorAll('.unseen[aria-live], [role=alert]'))
+        if (element.checkVisibility({ visibilityProperty: true })) texts.add(element.textContent.trim())
+    }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true })
+    return texts
+  })
+  await page.locator('.cards a[href*="lesson=rumour"]').first().click()
+  await expect(region(page)).toContainText('1 of 8 has the rumour')
+  expect(await spoken.evaluate((texts) => [...texts].filter(Boolean))).toEqual([
+    expect.stringContaining('1 of 8 has the rumour'),
+  ])
 })
 
 test('a select that appears or changes reports no selection until it gets the focus', async ({ page }) => {

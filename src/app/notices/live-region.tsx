@@ -30,7 +30,8 @@ export function LiveRegion({ run: handle }: RunProps) {
   const feed = useEventFeed(run)
   const [{ text, serial }, setAnnouncement] = useState({ text: '', serial: 0 })
   const narrate = useMemo(() => createNarrator(run), [run])
-  const prompt = useStore(usePage().prompt)
+  const page = usePage()
+  const prompt = useStore(page.prompt)
   const motion = usePlayer(run, motionOf)
   const report = usePlayer(run, (state) => state.report)
   const isPlaying = typeof motion !== 'number'
@@ -47,7 +48,7 @@ export function LiveRegion({ run: handle }: RunProps) {
     const mustWait = isPlaying
       ? motion === last.current.motion && nowMs < last.current.atMs + PAUSE_MS
       : run.player.isMoving || tick !== run.frame.tick || scenario !== wantedScenario
-    if (mustWait || feed === null || status === 'starting') {
+    if (mustWait || feed === null || status === 'starting' || page.layout.get().isPreparing) {
       changedAtMs.current = nowMs
       return false
     }
@@ -56,7 +57,7 @@ export function LiveRegion({ run: handle }: RunProps) {
     const shortestMs = isRedrawn ? DELAY_MS.afterRedraw : 0
     const delayMs = clamp(DELAY_MS.perNode * scenario.nodes, shortestMs, DELAY_MS.longest)
     if (!isPlaying && nowMs < changedAtMs.current + delayMs) return false
-    const compared = prompt.narrate?.()
+    const compared = prompt.narrate?.(prompt.repeats > last.current.prompt.repeats)
     if (compared === null) return false
     const own = narrate({ feed: withCurrentLines(feed, tick), tick, prompt, t })
     const next = [compared, own].filter(Boolean).join(' ')
@@ -71,6 +72,8 @@ export function LiveRegion({ run: handle }: RunProps) {
     const timer = setInterval(() => announce() && clearInterval(timer), POLL_MS)
     return () => clearInterval(timer)
   }, [motion, eventsAtRest, prompt, report])
+  // A region is read out when it reappears, so it is emptied when another page hides the playground.
+  useEffect(() => () => setAnnouncement({ text: '', serial: 0 }), [])
 
   return (
     <p className="unseen" aria-live="polite" aria-atomic="true">

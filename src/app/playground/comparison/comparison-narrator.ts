@@ -16,6 +16,8 @@ interface Shown {
   readonly pairing: Pairing
   /** Whether the panel with the comparison's buttons is shown. */
   readonly hasPanel: boolean
+  /** Whether the user has asked to hear the question and its answer again. */
+  readonly isRepeated?: boolean
   readonly t: Messages
 }
 
@@ -26,7 +28,7 @@ interface Shown {
 export function createComparisonNarrator(run: Run): (shown: Shown) => string {
   const { store } = run.player
   let last = { player: store.get(), question: '', result: '' }
-  return ({ otherRun, pairing, hasPanel, t }) => {
+  return ({ otherRun, pairing, hasPanel, isRepeated, t }) => {
     const player = store.get()
     const motion = motionOf(player)
     const race = readRace(run, otherRun)
@@ -40,10 +42,10 @@ export function createComparisonNarrator(run: Run): (shown: Shown) => string {
     const hasMoved = motion !== motionOf(last.player)
     const sentences: (string | null)[] = []
     if (hasMoved) sentences.push(isAtRest ? describePosition(run, t) : t.transport.playing[motion])
-    if (question !== last.question) sentences.push(question, hasPanel ? t.guide.keyToButtons : null)
+    const isAsked = question !== last.question || isRepeated
+    if (isAsked) sentences.push(question, hasPanel && !isRepeated ? t.guide.keyToButtons : null)
     // The details change with every round, so they are said only with a new result.
-    if (question !== last.question || (result !== '' && result !== last.result))
-      sentences.push(gain, ...details)
+    if (isAsked || (result !== '' && result !== last.result)) sentences.push(gain, ...details)
     else if (hasMoved && isAtRest) sentences.push(...describeRuns([run, otherRun], race, pairing, t))
     else if (player.report !== last.player.report) sentences.push(describeFailedSearch(run, t))
     last = { player, question, result }

@@ -22,8 +22,10 @@ export function SpokenComparison({ run: handle, hasPanel }: RunProps & { readonl
   useEffect(() => {
     const pairing = comparison && describePairing(run, comparison, t, scenario)
     if (!pairing || !otherRun || isChoosing) return
-    const narrate = (): string | null =>
-      areInSync(run, otherRun) && !manager.isUpdating ? tell({ otherRun, pairing, hasPanel, t }) : null
+    const narrate = (isRepeated: boolean): string | null =>
+      areInSync(run, otherRun) && !manager.isUpdating
+        ? tell({ otherRun, pairing, hasPanel, isRepeated, t })
+        : null
     page.prompt.set({ ...NO_PROMPT, narrate })
     return () => page.prompt.set(NO_PROMPT)
   }, [page, run, manager, tell, scenario, comparison, otherRun, isChoosing, hasPanel, t])
