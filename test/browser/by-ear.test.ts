@@ -284,6 +284,29 @@ test('after a race and its experiment, only the lesson is spoken', async ({ page
   ])
 })
 
+test('an experiment’s chart is named after its axis, and the sentences of its answer are apart', async ({
+  page,
+}) => {
+  const plan = {
+    measure: 'calm',
+    across: { name: 'nodes', values: [6] },
+    lines: { name: 'tFailMs', values: [500, 3000] },
+    trials: 3,
+  }
+  await openPage(page, `#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
+  await expect(page.getByText('6 runs, done.')).toBeVisible({ timeout: 60_000 })
+  await expect(page.locator('.measure-chart .chart')).toHaveAccessibleName(
+    /^False positives .*\. Timeout \(T_fail\)$/,
+  )
+
+  const paragraphs = await page.locator('.measure-finding').allTextContents()
+  expect(paragraphs.length).toBeGreaterThan(1)
+  const client = await page.context().newCDPSession(page)
+  const { nodes } = await client.send('Accessibility.getFullAXTree')
+  const exposed = nodes.map(({ name }) => name?.value)
+  for (const paragraph of paragraphs) expect(exposed).toContain(`${paragraph.trim()} `)
+})
+
 test('a select that appears or changes reports no selection until it gets the focus', async ({ page }) => {
   await openPage(page)
   await expect(page.locator('.toast-place')).toBeAttached()

@@ -21,8 +21,8 @@ interface Props {
   /** The statistic that the lines show. */
   readonly centre: 'mean' | 'p50'
   readonly width: number
-  /** The text alternative. */
-  readonly label: string
+  /** What the chart measures. */
+  readonly heading: string
   open(dot: TrialDot): void
 }
 
@@ -93,7 +93,7 @@ function outcomeAxis(values: readonly number[], isTime: boolean, { format, measu
  * Plots each series' central value and the band that holds 90 % of the runs. With a single value across, it plots the
  * mean and its confidence interval instead. Every point opens a run.
  */
-export function SweepChart({ plan, rows, dots, shownDots, expected, centre, width, label, open }: Props) {
+export function SweepChart({ plan, rows, dots, shownDots, expected, centre, width, heading, open }: Props) {
   const messages = useMessages()
   const { measure } = messages
   const { across, lines } = plan
@@ -209,7 +209,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
       className="measure-chart"
       width={width}
       height={HEIGHT_PX}
-      label={label}
+      label={`${heading}. ${axis.title}`}
       x={axis}
       y={outcomeAxis(values, unit === 'ms', messages)}
       legendTitle={lines && !isDistribution ? axisTitle(lines.name, messages) : undefined}

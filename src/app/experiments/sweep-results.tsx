@@ -157,7 +157,7 @@ function Findings({
           }
           dots={dots}
           shownDots={showsDots ? MAX_DOTS : 0}
-          label={`${heading}. ${axisTitle(plan.across.name, t)}`}
+          heading={heading}
         />
       )}
       <p className="note">
