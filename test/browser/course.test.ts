@@ -18,7 +18,7 @@ test('the course shows stored progress, and a term leads to the glossary and bac
   await expect(page.getByRole('heading', { name: '2. Heartbeats and timeouts' })).toBeFocused()
   await expect(page.locator('.course-done')).toHaveCount(1)
   expect(await violations(page)).toEqual([])
-  await expect(page.getByRole('link', { name: /^A new timestamp that looks old\s*done$/ })).toBeVisible()
+  await expect(page.getByRole('link', { name: /^A timestamp that stands still\s*done$/ })).toBeVisible()
   await page.getByRole('link', { name: 'clock skew', exact: true }).click()
   const entry = page.locator('.course-glossary .wanted')
   await expect(entry).toContainText('The difference between two nodes’ clocks')

@@ -67,7 +67,7 @@ test('a failed challenge stops at the condition that failed, and a solved one sa
   const status = page.locator('.lesson-place > [role=status]')
   await call(page, 'seek', 190)
   await page.getByRole('button', { name: 'Play', exact: true }).click()
-  await expect(status).toContainText('This attempt failed. n7 heard the rumour while 4 of', WAIT)
+  await expect(status).toContainText('This attempt failed. n7 heard the rumour while 3 of', WAIT)
   expect(await tick()).toBe(207)
   await call(page, 'seek', 260)
   await page.getByRole('button', { name: 'Go to that moment' }).click()

@@ -177,12 +177,14 @@ test('the slider finds the pause, and the answer to the task before it is kept',
   expect(await copyAnswers(page)).toMatch(/You have done the task\.\n.*only 2 seconds.*\nYour answer: No$/)
 })
 
-test('a lesson leads on to its challenge, which the first move solves', async ({ page }) => {
+test('a lesson leads on to its challenge, which a kill and a long pause solve', async ({ page }) => {
   await openPage(page, '/?lesson=zombies&at=2-why')
   for (const name of ['Continue', 'Outlast the tombstone']) await button(page, name).click()
   await expect(page.locator('.position b')).toHaveText('round 10')
   await page.locator('.graph-node[data-node="3"]').click()
   await button(page, 'Kill n3').click()
+  await call(page, 'act', { kind: 'freeze', node: 1, forTicks: 120 })
+  await call(page, 'step', 28)
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(page.locator('.page')).toHaveAttribute('data-view', 'space-time', { timeout: 30_000 })
   const [round] = (await page.locator('.lesson-happened').innerText()).match(/round \d+/)

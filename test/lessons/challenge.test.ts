@@ -120,9 +120,9 @@ const IDEAS = {
     ),
   quarrel: ({ between }) => skew(1000 * between(5, 60), between(0, 11)),
   undead: ({ oneOf, between }) => {
-    const dead = between(0, 5)
-    const other = (dead + between(1, 5)) % 6
-    const ticks = 4 * between(20, 40)
+    const dead = between(0, 9)
+    const other = (dead + between(1, 9)) % 10
+    const ticks = 4 * between(30, 50)
     return both(
       act('kill', { node: dead }),
       oneOf(
@@ -167,13 +167,8 @@ describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick })
       {},
       both(...range(start.nodes).map((node) => act('kill', { node }))),
       act('loss', { percent: 100 }),
-      split(0, `0-${start.nodes / 2 - 1}`),
-      split(
-        0,
-        range(start.nodes / 2)
-          .map((i) => 2 * i)
-          .join(),
-      ),
+      split(0),
+      split(0, '0,2,4,6,8'),
       { ...IDEAS[name](choicesFor(0)), protocol: name === 'last' ? 'timestamps' : 'rumour' },
     ]
     const verdicts = moves.map((move) => attempt(name, { params, ...move }).verdict)
@@ -208,7 +203,7 @@ test.each([
   ['quarrel', 'won', skew(6000)],
   ['quarrel', 'agreed', skew(-6000)],
   ['quarrel', 'brief', skew(3500)],
-  ['undead', 'won', both(act('kill', { node: 5 }), act('freeze', { node: 1, forTicks: 80 }))],
+  ['undead', 'won', both(act('kill', { node: 5 }), act('freeze', { node: 1, forTicks: 120 }))],
   ['undead', 'gone', act('kill', { node: 5 })],
   ['undead', 'gone', both(act('kill', { node: 5 }), act('freeze', { node: 1, forTicks: 8 }))],
   ['undead', 'alive', act('freeze', { node: 5, forTicks: 200 })],
@@ -271,7 +266,7 @@ test('left alone, n7 has the rumour after as many rounds as the goal says', () =
 })
 
 slowTest('killing a node and waiting makes no zombie, whichever node and whenever', () => {
-  const verdicts = range(18).map((i) => attempt('undead', act('kill', { node: i % 6 }), i).verdict)
+  const verdicts = range(18).map((i) => attempt('undead', act('kill', { node: i % 10 }), i).verdict)
   expect(new Set(verdicts)).toEqual(new Set(['gone']))
 })
 

@@ -140,7 +140,7 @@ function GoToMiss({ run, miss: { tick, figures } }: { readonly run: RunHandle; r
   }
   return (
     <button type="button" onClick={jump}>
-      {t.goTo(roundOf(tick, runTimeBase(run)))}
+      {t.goTo}
     </button>
   )
 }

@@ -122,21 +122,21 @@ export const undead: Challenge = {
   name: 'undead',
   scenario: {
     protocol: 'heartbeats',
-    nodes: 6,
+    nodes: 10,
     seed: 7,
     params: {
       roundMs: 1000,
       ticksPerRound: 4,
       latencyMinTicks: 1,
       latencyMaxTicks: 2,
-      tFailMs: 8000,
-      tCleanupMs: 16_000,
+      tFailMs: 12_000,
+      tCleanupMs: 24_000,
       withhold: true,
     },
   },
   viewState: { view: 'graph' },
   startTick: 40,
-  roundsPerSecond: 2,
+  roundsPerSecond: 4,
   goal(attempt) {
     const { trace, now } = attempt
     for (const { tick, member, from, belief } of changesBetween(attempt, 0, now)) {

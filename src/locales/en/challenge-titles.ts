@@ -3,7 +3,7 @@ import type { ByName } from '../types.ts'
 
 export const enChallengeTitles: ByName<{ readonly title: string }> = {
   liar: { title: 'Fool the monitor' },
-  buried: { title: 'A new timestamp that looks old' },
+  buried: { title: 'A timestamp that stands still' },
   last: { title: 'The last to know' },
   quarrel: { title: 'One timestamp, two verdicts' },
   undead: { title: 'Outlast the tombstone' },

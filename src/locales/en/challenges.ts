@@ -41,10 +41,10 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   buried: {
     goal: 'Make all other nodes mark a running node stale. Use one action, and leave the processes and the network alone.',
-    hint: 'The others check a timestamp that the node wrote itself. What could make a new one look old?',
+    hint: 'The others wait for a newer timestamp from the node. Where does it get its timestamps?',
     solution:
       'Set a node’s clock back by more than the timeout of 5 seconds. Under “Break something”, open the options beside the clock, and enter a negative value.',
-    why: 'The others compare a node’s timestamps with their own clocks. If its clock is behind by more than the timeout, even its newest timestamp looks expired. It cannot be told from a dead node.',
+    why: 'A timestamp never goes back, so it stands still until the node’s clock has caught up. By the others’ clocks it keeps ageing, and passes the timeout. The node cannot be told from a dead one.',
     misses: {
       ...RULES,
       forbidden:
@@ -92,10 +92,10 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   undead: {
-    goal: 'These nodes mark a silent member stale after 8 seconds, stop sending its row, and remove it 8 seconds later. Still, make a node remove a dead one, and then list it as alive again.',
+    goal: 'These nodes mark a silent member stale after 12 seconds, stop sending its row, and remove it 12 seconds later. Still, make a node remove a dead one, and then list it as alive again.',
     hint: 'A tombstone protects a node only until it is removed. Where could an old list wait for longer than that?',
     solution:
-      'Kill a node, and pause another at once. Resume it after 20 rounds or more, when it reads the lists that were waiting.',
+      'Kill a node, and pause another at once. Resume it after 30 rounds or more, when it reads the lists that were waiting.',
     why: 'A list from just after the crash still had the dead node. It was read after the tombstone had been removed, so the old counter looked like a new member. T_cleanup must outlast the longest delay of a message.',
     misses: {
       ...RULES,

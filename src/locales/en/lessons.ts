@@ -204,7 +204,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     notYetSet: 'Not reached yet. Open the settings at the top, change them, and press Play.',
     failed: 'This attempt failed.',
     unmet: 'Not reached yet.',
-    goTo: (round: number): string => `Go to that moment, in round ${number(round)}`,
+    goTo: 'Go to that moment',
     why: 'Why it works',
     comparing: 'Now the same fault is tested against the other configuration.',
     won: (round: number, actions: number): string =>

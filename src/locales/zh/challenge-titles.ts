@@ -3,7 +3,7 @@ import type { ByName } from '../types.ts'
 
 export const zhChallengeTitles: ByName<{ readonly title: string }> = {
   liar: { title: '误导监控节点' },
-  buried: { title: '显得很旧的新时间戳' },
+  buried: { title: '停滞的时间戳' },
   last: { title: '最后知情者' },
   quarrel: { title: '同一时间戳，两种判断' },
   undead: { title: '比墓碑更久' },

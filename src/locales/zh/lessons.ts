@@ -198,7 +198,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     notYetSet: '尚未达成。请在上方修改设置，再点击“播放”。',
     failed: '这次尝试失败了。',
     unmet: '尚未达成。',
-    goTo: (round) => `跳到该时刻（第 ${number(round)} 轮）`,
+    goTo: '跳到该时刻',
     why: '原理',
     comparing: '正在用同样的故障测试另一种配置。',
     won: (round, actions) =>
