@@ -22,7 +22,7 @@ export function lossOption(
 
 function readLoss(text: string, loss: NumberParameter, context: Context): number {
   const percent = fractionInPercent(text) ?? parseValue(loss, text)
-  // Such a fraction is an unusually heavy loss, and a plan reads the same number as a percentage.
+  // Around 1 the meaning flips: 0.9 is 90%, and 1 is 1%. A plan reads both as percentages.
   if (parseDecimal(text, { minimum: 0.5, maximum: 1 }) !== null)
     context.stderr(
       `note: --loss ${text} means ${percent}%. A number below 1 is a fraction, unless it ends in %.\n`,

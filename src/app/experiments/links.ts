@@ -1,6 +1,6 @@
 /** Links to an experiment's plan and to its single trials. */
 
-import { prepareTrial } from '../../experiments/sweep/block.ts'
+import { type BlockResult, haveOwnSeeds, prepareTrial } from '../../experiments/sweep/block.ts'
 import { SETTLED_ROUNDS, type SweepTrial } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { writeFragment, writeLink } from '../../session/share/link.ts'
@@ -26,9 +26,18 @@ export function runRoute(url: string): Partial<Route> {
   return { fragment: new URL(url).hash }
 }
 
-/** Returns the link to one trial, at the tick it measures and following the update it measures. */
-export function trialUrl(plan: SweepPlan, cell: number, trial: number, registry: Registry): string {
-  const one = prepareTrial(plan, cell, trial)
+/**
+ * Returns the link to one trial, at the tick it measures and following the update it measures. `found` are the results
+ * that it belongs to, which may have ignored a seed axis.
+ */
+export function trialUrl(
+  plan: SweepPlan,
+  cell: number,
+  trial: number,
+  registry: Registry,
+  found: readonly BlockResult[] = [],
+): string {
+  const one = prepareTrial(plan, cell, trial, haveOwnSeeds(plan, found) ? undefined : plan.seed)
   const { scenario, tick, node } = one
   const followed = plan.measure.name === 'spreading' ? trialUpdateOf(one, registry) : null
   const viewState = { ...(node === null ? {} : { selected: node }), ...(followed ? { followed } : {}) }

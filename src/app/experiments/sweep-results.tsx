@@ -99,7 +99,7 @@ function Findings({
   const expected = useMemo(() => expectedValuesOf(plan, outcome, found), [plan, outcome, found])
   const growth = expected.theory ? [] : logFitsOf(plan, rows)
   const fit = growth.find((one) => one !== null)
-  const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry)
+  const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry, found)
   const conditions = useMemo(() => describeConditions(plan, registry, t), [plan, registry, t])
   const worst = useMemo(() => worstOf(dots), [dots])
   // Theories and confidence intervals are about means. Counts are often 0 or a few integers, so their median would

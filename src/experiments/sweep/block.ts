@@ -122,9 +122,14 @@ export function blocksOf(
  * Prepares a trial of a cell, counted from 0. Unless the seed is an axis, all cells use the same seeds (common
  * random numbers), which reduces the variance of their differences.
  */
-export function prepareTrial(plan: SweepPlan, cell: number, number: number): SweepTrial {
+export function prepareTrial(
+  plan: SweepPlan,
+  cell: number,
+  number: number,
+  seed = seedOf(plan, cell),
+): SweepTrial {
   const target = plan.cells[cell]
   if (target === undefined) throw new Error(`the plan has no cell ${cell}`)
-  const rng = createRng(seedOf(plan, cell), number, 0, 'trial')
+  const rng = createRng(seed, number, 0, 'trial')
   return plan.measure.prepare({ ...target.scenario, seed: rng.next() }, rng)
 }

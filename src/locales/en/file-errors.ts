@@ -90,7 +90,7 @@ export const enFileErrors = ({
     'other-branch': ({ branch }) =>
       `“scenario” differs from the scenario of branch ${branch}, which was opened. Edit that one, in “takes”.`,
     'foreign-results': () =>
-      'Some results belong to another plan or another rules edition, so they were left out.',
+      'Some results belong to another plan, or were measured by another version, so they were left out.',
   }
 }
 

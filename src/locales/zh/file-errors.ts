@@ -94,7 +94,7 @@ export const zhFileErrors = ({
     'ignored-value': ({ name }) => `${quoted(name)}的值不适用，已忽略。`,
     'other-branch': ({ branch }) =>
       `“scenario”与第 ${branch} 个分支的场景不同，已打开后者。请修改“takes”中的场景。`,
-    'foreign-results': () => '部分结果属于其他计划或其他规则版本，因此未予采用。',
+    'foreign-results': () => '部分结果属于其他计划，或由其他版本测得，因此未予采用。',
   }
 }
 

@@ -64,7 +64,7 @@ export type LoggedSignal = (typeof LOGGED_SIGNALS)[number]
 export const LOGGED_DETAILS = [
   /** The accusation was that the subject is dead, not only suspect. */
   'declared-dead',
-  /** The line may only repeat an earlier change, as a new Consul leader does. Such a start shows no restart. */
+  /** The line shows no new change: a new Consul leader repeats an earlier one, or Cassandra only switches its gossip on again. */
   'restated',
   /** The packet came from the observer's own host. */
   'loopback',

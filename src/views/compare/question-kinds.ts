@@ -19,6 +19,7 @@ interface Setting {
 }
 
 export interface QuestionKind {
+  /** Tells apart the questions that one protocol offers. */
   readonly kind: string
   /** The question is asked of two runs that differ in one of these. */
   readonly settings: readonly string[]

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
 import { inProject } from '../../../scripts/project.mjs'
 import { OlderResultsNotice } from '../../../src/app/experiments/experiment-progress.tsx'
+import { trialUrl } from '../../../src/app/experiments/links.ts'
 import { canResume, measurementOf } from '../../../src/app/experiments/measurement.ts'
 import { haveOwnSeeds } from '../../../src/experiments/sweep/block.ts'
 import { readResults } from '../../../src/experiments/sweep/results.ts'
@@ -40,4 +41,12 @@ test('the page shows results that did not vary the seed, says so, and adds nothi
     isVaried: false,
   })
   expect(open(sweep(JSON.parse(text)).found)).toMatchObject({ notice: '', canResume: true, isVaried: true })
+})
+
+test('a point of such results opens the run that was measured, which is the same in every cell', () => {
+  vi.stubGlobal('location', new URL('http://localhost/'))
+  const linksOf = (blocks) =>
+    new Set(plan.cells.map((_, cell) => trialUrl(plan, cell, 0, LOCAL_REGISTRY, blocks)))
+  expect(linksOf(found).size).toBe(1)
+  expect(linksOf(sweep(JSON.parse(text)).found).size).toBe(plan.cells.length)
 })
