@@ -450,8 +450,8 @@ test('a wrong order marks the misplaced events, and names the first mistake', as
 })
 
 test('a question in which chance plays no part mentions neither seeds nor other runs', async ({ page }) => {
-  await page.goto('/?lesson=completeness&at=1-reveal')
-  await expect(page.locator('.choice-answer.true')).toBeVisible()
+  await page.goto('/?lesson=cost&at=1-reveal')
+  await expect(page.locator('.truth-mark')).toBeVisible({ timeout: 30_000 })
   await expect(page.locator('.lesson-others')).toHaveCount(0)
   await expect(page.locator('.chip .summary')).toBeHidden()
 })

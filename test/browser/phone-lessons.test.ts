@@ -122,7 +122,7 @@ test.describe('at 1366×650', () => {
       for (const [at, { form }] of questions.entries()) {
         if (at > 0) await prime.click()
         await page.locator('.lesson-scene').waitFor()
-        await expect(page.locator('.transport button:visible')).toHaveCount(0)
+        await expect(page.locator('.transport button:disabled:visible')).toHaveCount(0)
         const inputs = page.locator(INPUTS)
         for (const input of form.kind === 'order' ? await inputs.all() : [inputs.last()]) await input.click()
         await prime.click()

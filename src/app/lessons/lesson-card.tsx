@@ -81,11 +81,17 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   const offersPractice = isFinished && lesson.practice.isOptional && practiceResult === ''
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const showsNode = hasSelection && !asked && !isFinished
+  // One pair's chart counts false positives itself.
+  const hasOwnCount = useViewState(
+    run,
+    ({ view, story }) => view === 'space-time' && story?.observer !== undefined,
+  )
   const takesAnswers = lesson.questions.some(({ form }) => form.kind !== 'none')
   return (
     <div
       className={`lesson-place ${asked ? 'asking' : 'your-turn'}`}
       data-node-actions={showsNode}
+      data-has-own-count={hasOwnCount}
       data-led
       ref={container}
       tabIndex={-1}
@@ -257,7 +263,7 @@ function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) 
     // On a phone the question is below the graph, and the student needs to see the graph now.
     window.scrollTo({ top: 0 })
     // With the explanation, the choices say what happened, and a phone needs the room.
-    const choices = find('.past ~ .choice-guess:has(~ .lesson-why)')
+    const choices = find('.past ~ .choice-guess:has(> .true):has(~ .lesson-why)')
     readFrom(
       choices ?? find('.lesson-happened, ol.order-guess, p:has(+ .lesson-answer)'),
       choices ?? find('.lesson-reply, .past ~ .number-guess'),

@@ -90,7 +90,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
         change={phase === 'ask' ? session.guess : null}
       />
       {showsOthers && <p className="note lesson-others">{lessons.others}</p>}
-      {isOver && texts.picture && <p className="note lesson-picture">{texts.picture}</p>}
+      {isOver && !isAway && texts.picture && <p className="note lesson-picture">{texts.picture}</p>}
       {phase === 'why' && texts.why !== '' && (
         <div className="lesson-why" tabIndex={-1}>
           <h3>{lessons.because}</h3>
