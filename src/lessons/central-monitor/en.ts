@@ -34,6 +34,7 @@ export const en: LessonText = {
         },
       ],
       happened: 'After {after}, no node had detected either failure.',
+      picture: 'The graph tells of n0. Select any other node: its list has n5 as alive too.',
       why: 'No node checks the monitor, so it is a single point of failure. Once it is down, the others keep trusting its last member list. Failures go undetected: completeness is lost. With gossip, every node shares the work of detection, so no single failure can stop it.',
       source: 'Das et al. 2002',
     },

@@ -10,7 +10,7 @@ export const en: LessonText = {
       hint: 'Ask when the timeout starts. Every node counts from the moment at which n5 wrote its last timestamp.',
       mistakes: ['Four times the nodes does not mean four times the wait. No node waits for another.'],
       happened: 'All had detected it after {after}.',
-      picture: 'Each line is one of the nodes. A dot marks when n5’s last timestamp reached it.',
+      picture: 'The lines are 8 of the 32 nodes. A dot marks when n5’s last timestamp reached it.',
       why: 'The timeout counts from when n5 wrote its last timestamp, however late that arrives. So with timestamps, a larger cluster detects a failure just as quickly. Heartbeat counters are timed from their arrival, so their detection slows down. No failure is missed, which is called completeness.',
       earlier: [
         {

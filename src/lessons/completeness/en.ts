@@ -28,6 +28,7 @@ export const en: LessonText = {
         { answer: 'All will be detected', reply: 'Name the watchers of n2. Is either of them running?' },
       ],
       happened: 'After {after}, every running node still thinks that n2 is alive.',
+      picture: 'The status below says “pending”, because no run can show “never”.',
       why: 'Its watchers, n3 and n4, crashed with it, so nobody expects its heartbeats. Waiting longer cannot help: completeness is lost. With k watchers for each node, the ring tolerates k simultaneous crashes. To tolerate more, it must replace crashed watchers.',
       source: 'Chandra and Toueg 1996',
     },

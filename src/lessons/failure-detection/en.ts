@@ -31,6 +31,7 @@ export const en: LessonText = {
         'This time two clocks are wrong. n1’s clock is 1 second behind, and n3’s is 1 second ahead. A timestamp’s age is the time on the node’s own clock minus the timestamp. n5 has just been killed.',
       question: 'Which node will mark n5 stale first?',
       happened: '{who} marked n5 stale first, after {first}.',
+      picture: 'The blue links are the nodes whose time for n5 is nearly up.',
       why: 'All tables have the same last timestamp of n5, but each node compares it with its own clock. By n3’s clock it is 1 second older, so n3’s timeout expires 1 second early. The others still have time left, and n1 the most. n3 tells nobody: each node decides alone.',
       source: 'adapted from van Renesse et al. 1998',
     },

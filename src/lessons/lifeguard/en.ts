@@ -21,7 +21,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'The same three nodes are slow, but all now use Lifeguard, an extension of SWIM. Its suspicion timeout starts six times as long, and shrinks as other nodes confirm the suspicion. Also, a node that misses replies probes more slowly: local health awareness. Watch n11 again.',
+        'The same three nodes are slow, but all now use Lifeguard, the library memberlist’s extension of SWIM. Its suspicion timeout starts six times as long, and shrinks as other nodes confirm the suspicion. Also, a node that misses replies probes more slowly: local health awareness. Watch n11 again.',
       question: 'Will any healthy node be declared dead now?',
       choices: [
         { answer: 'No: the slow nodes wait long enough', reply: 'Correct.' },

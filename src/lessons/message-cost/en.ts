@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'The simplest way to detect failures is to use all-to-all heartbeats. In every round, each node sends a heartbeat to every other node. This cluster has 32 nodes, and the arrows show only n0’s messages.',
+        'The simplest way to detect failures is to use all-to-all heartbeats. In every round, each node sends a heartbeat to every other node. This cluster has 32 nodes, and the arrows show only the calls to and from n0.',
       question: 'How many messages does one node send per round?',
       hint: 'Count only what one node sends: one heartbeat to each of the others.',
       mistakes: ['A node sends no heartbeat to itself.'],
@@ -16,7 +16,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'These 32 nodes run SWIM. In every round, each node pings just one other node, which replies with an ack. Updates about other members are piggybacked: they travel inside the pings and acks. The arrows show only the pings to and from n0.',
+        'These 32 nodes run SWIM. In every round, each node pings just one other node, which replies with an ack. Updates about other members are piggybacked: they travel inside the pings and acks. The arrows show only the calls to and from n0.',
       question: 'How many messages does one node send per round now?',
       hint: 'A node sends messages even when nothing fails. Count its ping, and its ack to another node’s ping.',
       mistakes: [
@@ -24,7 +24,7 @@ export const en: LessonText = {
         'Spreading updates takes no extra messages. They are piggybacked on pings and acks.',
       ],
       happened: 'On average, each node sent {messages} per round.',
-      picture: 'The bars of both protocols have the same scale.',
+      picture: 'Both charts have the same scale. SWIM’s one taller bar includes the joins.',
       why: 'A node sends one ping of its own and, on average, one ack. With a thousand nodes it would still send two messages: the load per node is constant. The price is that an update takes a little longer to reach every node. That is the trade-off of gossip.',
       source: 'SWIM: Das et al. 2002',
     },

@@ -24,7 +24,7 @@ export const zh: LessonText = {
         '传播更新不需要额外的消息。更新捎带在 ping 和 ack 上。',
       ],
       happened: '平均每个节点每轮发送了 {messages}。',
-      picture: '两种协议的柱形使用同一刻度。',
+      picture: '两张图的刻度相同。SWIM 较高的那一根包含了加入集群的消息。',
       why: '每个节点每轮发送一个 ping，平均再回复一个 ack。即使有一千个节点，每个节点每轮也只发送两条消息，其开销与集群规模无关。代价是更新传遍集群所需的时间稍长，这正是 Gossip 的权衡。',
       source: 'SWIM：Das 等，2002',
     },

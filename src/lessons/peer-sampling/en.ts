@@ -56,7 +56,7 @@ export const en: LessonText = {
       ],
       happened: 'The healer’s in-degrees have the larger standard deviation.',
       picture: 'The bars count the nodes with each in-degree.',
-      why: 'The swapper moves an entry from one view to another, which changes no in-degree. The healer copies it: both partners keep the young entries and drop the old. So some nodes are widely known for a while, and others hardly at all. Neighbours’ views also grow alike. With small views, that alone can split the overlay.',
+      why: 'The swapper moves an entry from one view to another, so in-degrees change little. The healer copies it: both partners keep the young entries and drop the old. So some nodes are widely known for a while, at the cost of many others. Neighbours’ views also grow alike. With small views, that alone can split the overlay.',
       source: 'Jelasity et al. 2007',
     },
     {

@@ -83,9 +83,8 @@ export const lesson: Lesson = {
     {
       ...cluster({ policy: 'swapper' }, KILLS, 1),
       ...untilRound(FAULT_ROUND + 10),
-      viewState: { view: 'graph', selected: WATCHED },
+      viewState: { ...LINKS_ONLY, selected: WATCHED },
       askedTick: FAULT_TICK - 1,
-      evidence: () => ({ ...LINKS_ONLY, selected: WATCHED }),
       form: { kind: 'choice', choices: 3 },
       answer(played, tick) {
         const { parts } = overlayAt(played, tick)

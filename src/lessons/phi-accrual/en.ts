@@ -37,7 +37,8 @@ export const en: LessonText = {
         },
       ],
       happened: 'False positives in each 7.5 seconds: {early}, then {middle}, then {late}.',
-      picture: 'The dark line is n0’s timeout for n2, fixed and then learned.',
+      picture:
+        'The dark line is n0’s timeout for n2. φ is checked once a round, so a brief crossing has no mark.',
       why: 'At first the long gaps look very unlikely, so φ soon reaches 8. But they are recorded too, and it then takes a longer silence: the timeout adapts. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
       earlier: [
         {

@@ -31,7 +31,7 @@ const detector = (protocol: string, params: object): Omit<Question, 'claim'> => 
     params: { ...params, latencyMinTicks: 1, latencyMaxTicks: 2 },
     actions: [{ at: SLOW_TICK, kind: 'latency', minTicks: 1, maxTicks: 60 }],
   },
-  viewState: { view: 'graph', focus: WATCHED, muted: ['message beat', 'message push'] },
+  viewState: { view: 'graph', focus: WATCHED, muted: ['message beat', 'message request', 'message reply'] },
   roundsPerSecond: 8,
   askedTick: SLOW_TICK,
   lastRound: LAST_TICK / TICKS_PER_ROUND,
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
   ],
   practice: {
     ...fixed,
-    // With this seed, this pair has one of the longest gaps.
+    // With this seed, this pair has the longest gap.
     viewState: { ...DEADLINE, focus: 5, story: { ...DEADLINE.story, observer: 8 } },
     startTick: LAST_TICK,
     slider: {

@@ -57,7 +57,8 @@ export const lesson: Lesson = {
         doubters: { value: countSuspecting(played, PAUSED, RESUME_TICK), unit: 'nodes' },
         doubted: { value: countSuspectedBy(played, PAUSED, tick), unit: 'nodes' },
       }),
-      evidence: () => ({ view: 'matrix' }),
+      // After the step, whose spotlight would dim the column.
+      evidence: () => ({ view: 'matrix', tick: CHECK_TICK }),
       markedNode: () => PAUSED,
       claim: { minPercent: 100, holds: ([who]) => who === ALL },
     },

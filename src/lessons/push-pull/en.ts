@@ -12,7 +12,7 @@ export const en: LessonText = {
         'One half cannot tell the other in one round. Targets are random, so many messages go to nodes that know.',
       ],
       happened: 'Push took {rounds} to get from half of the nodes to all of them.',
-      picture: 'The bracket spans these rounds. The bars count wasted messages.',
+      picture: 'The bracket spans these rounds. The bars count calls to nodes that knew.',
       why: 'With push, the last few nodes can only wait to be contacted. Targets are picked at random, so most messages go to nodes that already know the rumour. Even near the end, a round misses over a third of the remaining nodes on average.',
       earlier: [
         {
@@ -29,7 +29,7 @@ export const en: LessonText = {
       hint: 'A node stays uninformed only if it asks another uninformed node. So their share is squared each round: 1/2, 1/4, 1/16.',
       mistakes: ['That is how long push takes. With pull, a node does not have to wait until it is picked.'],
       happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
-      picture: 'The two curves start alike. Their brackets span the second half.',
+      picture: 'The two curves start alike. Each bracket begins in the first round past half.',
       why: 'With pull, the remaining nodes fetch the rumour themselves. Near the end, almost every node knows it, so almost every request succeeds. At the start, pull is no faster than push: both roughly double the informed nodes each round. Combining the two, called push-pull, is faster than either.',
       earlier: [
         {

@@ -52,7 +52,7 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'Kill a node after 20 rounds, and see what the others agree on. Then press Rewind, and kill n4 in the first round. Why does the late kill do no harm?',
+    'Kill a node after 20 rounds, and see what the others agree on. Then press Rewind («), and kill n4 in the first round. Why does the late kill do no harm?',
   modelAnswer:
     'A killed node takes its sum and weight with it. Early on, their ratio is not yet the mean, so the others agree on a wrong value. After 20 rounds, every node’s ratio is almost exactly 9. Removing one leaves the rest at 9.',
   notes: {

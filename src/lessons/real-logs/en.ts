@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These are the logs of five real Serf agents, which run SWIM. Four have logged “Suspect web-2”, one second after another. The suspicion timeout is at least 4 seconds. Serf calls a member that is declared dead “failed”.',
+        'These are the logs of five real Serf agents, which run SWIM. They gossip suspicions and verdicts, but log a suspicion only when their own probe fails. Four have logged “Suspect web-2”, one second after another. The suspicion timeout is at least 4 seconds.',
       question: 'When will the four declare web-2 dead?',
       choices: [
         {
@@ -20,7 +20,7 @@ export const en: LessonText = {
       ],
       happened: '{observers} declared it dead in the same second, {after} after the first suspicion.',
       picture: 'Each line is one agent’s log about web-2.',
-      why: 'An agent logs “Suspect” only when its own probe fails. The others had already heard of the suspicion by gossip, which Serf does not log. When the first timeout expires, the verdict spreads by gossip too. Logs show only part of what a cluster does.',
+      why: 'The others had heard of the first suspicion by gossip, long before their own probes failed. That is not logged, so their suspicions look shorter than they were. When the first timeout expires, the verdict spreads by gossip too. Logs show only part of what a cluster does.',
       source: 'Das et al. 2002',
     },
     {
@@ -40,7 +40,7 @@ export const en: LessonText = {
       ],
       happened: 'web-2 suspected nobody. Later, {observers} saw it alive again.',
       picture: 'The shaded line is the log of web-2 itself.',
-      why: 'An agent that is cut off keeps probing, and logs that it suspects the others. The log of web-2 was silent, so it was not running. In fact, we had paused it. When it resumed, it raised its incarnation number to refute the suspicion. Always read the log of the accused, too.',
+      why: 'An agent that is cut off keeps probing, and logs that it suspects the others. The log of web-2 was silent, so it was not running. In fact, we had paused it. When it resumed, it learned that it was accused, and refuted that. Always read the log of the accused, too.',
       source: 'Dadgar et al. 2018',
     },
     {
@@ -57,9 +57,10 @@ export const en: LessonText = {
           reply: 'They waited for one from web-2 too. The timeout is the same for both.',
         },
       ],
-      happened: 'web-4 was declared dead after {killed}, and web-2 after {paused}.',
-      picture: 'Each line is what the logs say about one agent, in whole seconds.',
-      why: 'A failure detector sees only missing replies, so it treats a pause and a crash alike. “Failed” in a log is a belief, not a fact. Later lines settle it: web-2 came back without a restart, and web-4 stayed silent.',
+      happened:
+        'The suspicion lasted {killed} for web-4 and {paused} for web-2. Serf logs only whole seconds.',
+      picture: 'Each line is what the logs say about one agent.',
+      why: 'A failure detector sees only missing replies, so it treats a pause and a crash alike. “Dead”, which Serf logs as “failed”, is a belief and not a fact. web-2 was declared dead too, and came back without a restart.',
       source: 'Chandra and Toueg 1996',
     },
   ],

@@ -113,7 +113,7 @@ export const lesson: Lesson = {
     { ...whatIsRuledOut(), evidence: () => ({ view: 'space-time', selected: PAUSED }) },
     { ...howCrashDiffers(), evidence: () => ({ view: 'space-time' }) },
   ],
-  practice: simulated,
+  practice: { ...simulated, viewState: { view: 'graph', focus: 1 } },
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -21,7 +21,7 @@ export const en: LessonText = {
       question: 'How many nodes know the rumour after each round? Draw the curve.',
       hint: 'The informed nodes about double in each round at first. Then the curve flattens, like an S.',
       happened: 'All {nodes} knew it after {rounds}.',
-      picture: 'The line counts the nodes that know. The bars count wasted messages.',
+      picture: 'The line counts the nodes that know. The bars count calls to nodes that knew.',
       why: 'Eight times as many nodes take just three more doublings, and only about twice as many rounds. The last few take longer, since random messages rarely reach them. On average, n nodes need about log₂ n + ln n + 1 rounds: 11 for 64 nodes. The time grows logarithmically.',
       source: 'Pittel 1987',
     },

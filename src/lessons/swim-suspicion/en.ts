@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These nodes run SWIM. Once a second, each pings one other node and waits for an ack. Messages can get lost, so one missing ack proves little. n5 is about to be killed: watch its state in the tables.',
+        'These nodes run SWIM. Once a second, each pings one other node and waits for an ack. One missing ack proves little. Suspicions spread on the pings, and last several seconds. n5 is about to be killed.',
       question: 'In which order will these five things happen?',
       events: [
         'A timer runs out: n5 is declared dead',
@@ -21,7 +21,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'This time n5 was not killed, but paused for 5 seconds. n3’s ping failed. Now the other tables show n5 as suspect, and their suspicion timers are running. n5 is about to resume. Watch the number beside its state, its incarnation number.',
+        'This time n5 was not killed, but paused for 5 seconds. n3’s ping failed. Now the other tables show n5 as suspect, and their suspicion timers are running. n5 is about to resume. The number beside its state is its incarnation number. Only n5 can raise it, and only a higher one overrides a suspicion.',
       question: 'What makes the others list n5 as alive again?',
       choices: [
         {

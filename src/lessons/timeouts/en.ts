@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These 10 healthy nodes have just started. Once a second, each sends its member list to one other node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. When it is 5 seconds old, its entry is stale: the member is presumed dead.',
+        'These 10 healthy nodes have just started, so some lists are still incomplete. Once a second, each sends its member list to one other node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. When it is 5 seconds old, its entry is stale: the member is presumed dead.',
       question: 'At any one moment, what percentage of a node’s entries is stale, on average?',
       hint: 'Compare the timeout with the time to spread. After 5 seconds, a timestamp has reached most nodes, but not all.',
       mistakes: ['No node has failed, but a node cannot see that. It sees only the age of a timestamp.'],
@@ -17,7 +17,7 @@ export const en: LessonText = {
     {
       scene:
         'Now there are 40 nodes. The outlined column is what they hold for n0. A new timestamp needs 5 to 6 seconds to reach half of them. The timeout is still 5 seconds.',
-      question: 'What percentage is stale now, at any one moment?',
+      question: 'With 40 nodes, what percentage is stale at any one moment?',
       hint: 'Compare the timeout with the time to spread. After 5 seconds, a timestamp has reached only about half of the nodes.',
       mistakes: [
         'That is the share with 10 nodes. The timeout is the same, but a timestamp now takes longer to spread.',

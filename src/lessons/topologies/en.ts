@@ -30,7 +30,7 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'Here are two subnets of 16 nodes. Within each, all nodes are linked, but only n15 and n16 join the two. The diameter is just 3. Press Play. Where does the rumour wait, and for how long on average?',
+    'Here are two subnets of 16 nodes. Within each, all nodes are linked, though few links are drawn. Only n15 and n16 join the two. The diameter is just 3. Press Play. Where does the rumour wait, and for how long on average?',
   modelAnswer:
     'It waits at n15, which has the only link to the other subnet. Each round, n15 picks one of its 16 neighbours. So it needs 16 rounds on average to pick n16, although this run was luckier. A small diameter does not rule out a bottleneck.',
   notes: {

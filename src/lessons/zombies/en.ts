@@ -50,7 +50,7 @@ export const en: LessonText = {
   modelAnswer:
     'No. The nodes remove n5 at different times. One that has removed it gets the stale row from another, and lists n5 as alive again.',
   notes: {
-    aim: 'A node that has forgotten a member cannot tell old gossip from a new member. That is why T_cleanup follows T_fail.',
+    aim: 'A node that has forgotten a member cannot tell old gossip from a new member. That is why a stale row is kept for a while before it is removed.',
     mistakes: [
       {
         answer: 'n5 is gone: every node times it out',

@@ -13,7 +13,7 @@ const MONITOR =
 const RING =
   'Sixteen nodes form a ring. Each sends heartbeats to the next two, its watchers: n0 to n1 and n2, and so on. The rest assume that it is alive. A watcher that hears nothing for 1 second tells everyone. Watchers are never replaced.'
 const COUNTERS =
-  'In every round, each of 6 nodes increases its own heartbeat counter and gossips the highest counter that it has seen for every member. A member times out when its counter has not grown for 8 seconds.'
+  'In every round, each of 6 nodes increases its own heartbeat counter and gossips the highest counter that it has seen for every member. An unknown member in a received list is added. A member times out when its counter has not grown for 8 seconds.'
 const SWIM = 'A cluster runs SWIM: once a second, each node pings one other node and waits for an ack.'
 const SLOW =
   'A member whose ack is late is suspected, and is declared dead unless it refutes that within about 4 seconds. Three nodes are slow: they get every message 6 seconds late. The other 9 are healthy.'
@@ -54,7 +54,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
   ],
   growing: [
     `${SHORT} In a cluster of 8, every node detects a failure within that time. In a cluster of 32, n5 has just been killed. How long until all the others have detected the failure?`,
-    `${SHORT} Marking a healthy member stale is a false positive. With 8 healthy nodes, that happens once or twice in 40 rounds. Among 32 nodes there are 18 times as many pairs. How many false positives do 32 healthy nodes produce in 40 rounds?`,
+    `${SHORT} Marking a healthy member stale is a false positive. With 8 healthy nodes, that happens about twice in 40 rounds. Among 32 nodes there are 18 times as many pairs. How many false positives do 32 healthy nodes produce in 40 rounds?`,
   ],
   watchman: [
     `${MONITOR} Node n5 has just been killed. How long until all nodes know that n5 is dead?`,
@@ -77,8 +77,8 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `${COUNTERS} Its entry is then marked stale, is no longer sent to others, and is removed after another 8 seconds. n5 has just been killed. A minute later, does any node still list n5 as alive?`,
   ],
   suspicion: [
-    `${SWIM} Each node’s table holds a state for every member. Node n5 is killed. In which order do these five things happen?`,
-    `${SWIM} Node n5 has been paused for 5 seconds. The others list it as suspect, and their suspicion timers are running. Then it resumes. What makes the others list n5 as alive again?`,
+    `${SWIM} Each node’s table holds a state for every member. Suspicions spread on the pings, and last several seconds. Node n5 is killed. In which order do these five things happen?`,
+    `${SWIM} Node n5 has been paused for 5 seconds. The others list it as suspect, and their suspicion timers are running. Only a higher incarnation number overrides a suspicion, and only n5 can raise its own. Then it resumes. What makes the others list n5 as alive again?`,
   ],
   cost: [
     'A cluster of 32 nodes uses all-to-all heartbeats: in every round, each node sends a heartbeat to every other node. How many messages does one node send per round?',
@@ -86,7 +86,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
   ],
   healing: [
     'For a minute, a network partition splits a gossiping cluster in two. In each half, the members of the other half time out. But every node keeps contacting a few fixed addresses, its seed nodes. When the partition heals, do the two halves merge again?',
-    'For a minute, a network partition splits a SWIM cluster in two. Each half declares the members of the other half dead, and stops contacting them 30 seconds later. When the partition heals, do the two halves merge again?',
+    'For a minute, a network partition splits a SWIM cluster in two. Each half declares the members of the other half dead, and stops contacting them 30 seconds later. Seed nodes are called only to join. When the partition heals, do the two halves merge again?',
   ],
   accused: [
     `${SWIM} ${SLOW} Will any healthy node be declared dead?`,
@@ -97,7 +97,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `Four times a second, each node sends a heartbeat to all the others. A phi accrual detector records the intervals between each member’s heartbeats, and marks it stale only when its silence is improbably long. It expects a heartbeat every 0.25 seconds, and has recorded only about 30 intervals. ${DELAY}`,
   ],
   incident: [
-    `${SERF} Four have logged “Suspect web-2”, one second after another. The suspicion timeout is at least 4 seconds, and web-2 stays silent. When will the four log that web-2 has failed?`,
+    `${SERF} Four have logged “Suspect web-2”, one second after another. Serf gossips suspicions and verdicts, but logs a suspicion only when its own probe fails. The suspicion timeout is at least 4 seconds, and web-2 stays silent. When will the four log that web-2 has failed?`,
     `${SERF} Four have declared the fifth, web-2, failed. The log of web-2 itself has no line since the cluster started. Which cause can you rule out?`,
     `${SERF} The agent web-2 was paused, suspected and then declared failed. Later, web-4 is killed and suspected. Compared with that of web-2, how long does its suspicion last?`,
   ],

@@ -124,8 +124,8 @@ export const enSpread = ({ number, plural }: Format) => {
       ages: {
         heading: 'How old the timestamps are',
         summary: (count: number, share: string): string =>
-          `Sampled once a round for the last ${rounds(count)}, ${share} of the rows for running members were stale.`,
-        axis: 'age of a row’s timestamp',
+          `Sampled once a round for the last ${rounds(count)}, ${share} of the entries for running members were stale.`,
+        axis: 'age of an entry’s timestamp',
         bar: (from: string, to: string, share: string): string =>
           `${from} to ${to} old: ${share} of the rows`,
         timeout: (time: string): string => `timeout: ${time}`,

@@ -105,7 +105,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       ages: {
         heading: '时间戳距今时长的分布',
         summary: (count, share) =>
-          `最近 ${number(count)} 轮每轮抽样一次，运行中成员的记录有 ${share} 被标记为过期。`,
+          `最近 ${number(count)} 轮每轮抽样一次，运行中成员的条目有 ${share} 被标记为过期。`,
         axis: '时间戳距今时长',
         bar: (from, to, share) => `距今 ${from}到 ${to}：占 ${share}`,
         timeout: (time) => `超时：${time}`,

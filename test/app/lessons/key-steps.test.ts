@@ -53,7 +53,7 @@ const STOPS = {
   growing: [[null], ['stale', null]],
   watchman: [[null]],
   completeness: [['n4 marks it dead', null], [null], [null]],
-  pause: [['n5 marks them stale']],
+  pause: [[null]],
   clock: [['they mark it stale'], ['they mark it stale']],
   zombies: [['marks it alive', null]],
   suspicion: [

@@ -96,6 +96,10 @@ statements('sampling', 2, {
 const swapperOf = ({ evidence, end }) => overlayOf(play(evidence.comparedWith, 20), end)
 
 statements('sampling', 3, {
+  'some nodes are widely known': (run) =>
+    expect(overlayOf(run).inDegreeCounts.findLastIndex(Boolean)).toBeGreaterThan(
+      swapperOf(run).inDegreeCounts.findLastIndex(Boolean) + 2,
+    ),
   'every in-degree is 8': (run) => expect(overlayOf(run, run.asked).inDegreeCounts[8]).toBe(32),
   'their standard deviation is about 2': (run) => expect(swapperOf(run).inDegreeDeviation).toBeCloseTo(2, 0),
   'The healer’s in-degrees have the larger standard deviation.': (run) =>

@@ -75,6 +75,8 @@ statements('cost', 1, {
 statements('cost', 2, {
   'On average, each node sent 2 messages per round.': (run) =>
     expect(run.sent(20, 39)).toHaveLength(2 * 32 * 20),
+  'one taller bar includes the joins': (run) =>
+    expect(countKinds(run.sent(1))).toEqual({ ping: 32, ack: 32, 'push-pull': 32, 'push-pull-reply': 32 }),
   '32 pings and 32 acks': (run) => expect(countKinds(run.sent(39))).toEqual({ ping: 32, ack: 32 }),
 })
 
@@ -227,11 +229,13 @@ statements('incident', 2, {
 statements('incident', 3, {
   'Now web-4 is suspected': ({ question }) =>
     expect(logged(question.logs.asked, 'suspect', 'web-4')).toHaveLength(1),
-  'web-4 was declared dead after 5.0 s, and web-2 after 4.0 s.': ({ question: { logs } }) => {
+  'The suspicion lasted 5.0 s for web-4 and 4.0 s for web-2. Serf logs only whole seconds.': ({
+    question: { logs },
+  }) => {
     const lasted = (name) =>
       logged(logs.answered, 'dead', name)[0] - logged(logs.answered, 'suspect', name)[0]
     expect(['web-4', 'web-2'].map(lasted)).toEqual([5, 4])
   },
-  'web-4 stayed silent': ({ question }) =>
-    expect(logged(question.logs.answered, 'live', 'web-4')).toEqual([]),
+  'web-2 was declared dead too, and came back': ({ question }) =>
+    expect(logged(question.logs.answered, 'live', 'web-2')).toHaveLength(4),
 })
