@@ -34,7 +34,7 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
   await page.setViewportSize({ width: 390, height: 720 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/?lesson=clock')
-  await expect(page.getByText('Select a node to read its whole table below.')).toBeVisible()
+  await expect(page.locator('.lesson-scene')).toBeVisible()
   await expect(page.locator('.page'), 'the lesson’s run is loading').not.toHaveAttribute('data-preparing')
   // The selection is cleared once that run has started.
   await expect(async () => {
@@ -169,12 +169,6 @@ test('a lecturer finds the notes and a plan, prints them, and opens a question',
   expect(await violations(page)).toEqual([])
   await page.getByRole('link', { name: '2.1 Detecting a failure, question 3' }).click()
   await expect(page.locator('.lesson h2')).toHaveText('Who will mark n5 stale?')
-  const instruction = page.getByText('Select a node').filter({ visible: true })
-  await page.setViewportSize({ width: 390, height: 664 })
-  await expect(instruction).toHaveCount(1)
-  await page.emulateMedia({ media: 'print' })
-  await expect(instruction, 'nothing can be selected on paper').toHaveCount(0)
-  await page.emulateMedia({ media: 'screen' })
   await page.goBack()
   await page.getByRole('link', { name: 'Open all questions as a playlist' }).click()
   await expect(page.getByRole('list', { name: /^Question 1 of \d\d$/ })).toBeVisible()

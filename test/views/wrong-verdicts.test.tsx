@@ -79,7 +79,7 @@ test('a healed SWIM cluster says why it stays split, also after a kill', async (
   const run = openLocalRun(scenarioOf({ protocol: 'swim', nodes: 5, actions }))
   await drawAt(run, 1800)
   expect((await drawGraph(run)).input.cluster.caption().text).toBe(
-    'The network works, but the cluster is split: 2 + 2 nodes. SWIM stops contacting a member that it has declared dead.',
+    'The network works, but the cluster is split: 2 + 2 nodes. SWIM soon stops contacting a member that it has declared dead.',
   )
 })
 

@@ -21,7 +21,7 @@ export const en: LessonText = {
           reply: 'Correct.',
         },
       ],
-      happened: '{doubters} marked n3 stale. n3 itself marked {doubted} stale.',
+      happened: '{doubters} marked n3 stale. n3 itself marked none.',
       why: 'n3’s timestamp stands still until its clock has caught up. That takes 6 seconds, which is more than the timeout. So n3 times out in the other tables even though it is running: a false positive. One clock wrote the timestamp and another checked it, which is never safe.',
       source: 'Lamport 1978',
     },

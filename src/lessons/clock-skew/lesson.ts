@@ -49,7 +49,6 @@ export const lesson: Lesson = {
       },
       figures: (played, tick) => ({
         doubters: { value: countSuspecting(played, WRONG, tick), unit: 'nodes' },
-        doubted: { value: countSuspectedBy(played, WRONG, tick), unit: 'nodes' },
       }),
       claim: { minPercent: 100, holds: ([who]) => who === ALL_MARK_IT },
     },

@@ -24,7 +24,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'Again half of the nodes have been killed, and no node detects failures. But entries grow older, and in each exchange a node sends a new one for itself. A policy decides what a full view drops. So far it was the swapper, which drops the entries that it has just sent. These nodes use the healer, which drops the oldest.',
+        'Again half of the nodes have been killed, and no node detects failures. But in each exchange, a node’s entries grow older, and it sends a new one for itself. A policy decides what a full view drops. So far it was the swapper, which drops the entries that it has just sent. These nodes use the healer, which drops the oldest.',
       question: 'Which policy forgets the dead nodes sooner?',
       choices: [
         { answer: 'The healer', reply: 'Correct.' },

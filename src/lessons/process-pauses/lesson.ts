@@ -7,7 +7,7 @@ import { isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import type { Act } from '../../sim/trace/queries/acts.ts'
 import type { Lesson } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
-import { countFalsePositivesBetween, countSuspectedBy, countSuspecting, firstStep } from '../trace-queries.ts'
+import { countFalsePositivesBetween, countSuspectedBy, firstStep } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -54,7 +54,6 @@ export const lesson: Lesson = {
         return [suspected === 0 ? NOBODY : A_FEW]
       },
       figures: (played, tick) => ({
-        doubters: { value: countSuspecting(played, PAUSED, RESUME_TICK), unit: 'nodes' },
         doubted: { value: countSuspectedBy(played, PAUSED, tick), unit: 'nodes' },
       }),
       // After the step, whose spotlight would dim the column.

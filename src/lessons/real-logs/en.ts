@@ -69,7 +69,7 @@ export const en: LessonText = {
   modelAnswer:
     'You see what really happened, and when: n1 was paused, and n3 was killed. You also see every ping and ack. The logs mostly show what the nodes believed, and both faults ended in the same verdict.',
   notes: {
-    aim: 'Students learn to read logs as the beliefs of their writers. A missing line is evidence too, and a failure detector treats a pause and a crash alike.',
+    aim: 'A log records its writer’s beliefs, not facts. A missing line is evidence too, and a failure detector treats a pause and a crash alike.',
     mistakes: [
       {
         answer: 'Each agent declares the failure on its own schedule.',

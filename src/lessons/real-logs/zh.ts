@@ -9,12 +9,12 @@ export const zh: LessonText = {
       question: '这四个节点何时会判定 web-2 失效？',
       choices: [
         {
-          answer: '与怀疑时一样，每隔一秒先后记录',
+          answer: '与怀疑时一样，每隔一秒先后判定',
           reply: '它们不必等待自己的探测失败。怀疑和失效都通过 Gossip 传播。',
         },
-        { answer: '几乎同时记录', reply: '正确。' },
+        { answer: '几乎同时', reply: '正确。' },
         {
-          answer: '只有第一个节点会记录',
+          answer: '只有第一个节点会判定',
           reply: '第一个节点会传播失效消息。每个收到消息的 Serf 节点都会记录。',
         },
       ],
@@ -38,7 +38,7 @@ export const zh: LessonText = {
     },
     {
       scene: '现在 web-4 受到怀疑。这一次我们终止了进程，它不会再恢复。',
-      question: '与被暂停的 web-2 相比，对它的怀疑会持续多久？',
+      question: '与被暂停的 web-2 相比，对 web-4 的怀疑会持续多久？',
       choices: [
         { answer: '短得多：它确实已经宕机', reply: '其他节点并不知道这一点。它们只看到没有 ack 返回。' },
         { answer: '大致相同', reply: '正确。' },
@@ -54,7 +54,7 @@ export const zh: LessonText = {
   modelAnswer:
     '这里能看到实际发生了什么、发生在何时：n1 被暂停，n3 被终止。还能看到每个 ping 和 ack。日志主要记录节点的判断，而两次故障得到的判断相同。',
   notes: {
-    aim: '让学生把日志理解为记录者的判断。缺少的日志同样是证据，而故障检测器对暂停和宕机的处理相同。',
+    aim: '日志记录的是各节点的判断，而不是事实。缺少的日志同样是证据，而故障检测器对暂停和宕机的处理相同。',
     mistakes: [
       {
         answer: '每个节点按各自的时间判定失效。',

@@ -102,7 +102,7 @@ export const enChallenges: ByName<ChallengeText> = {
       alive: 'No node is dead. A paused or unreachable node does not count.',
       deserted: 'It takes two survivors: one that sends an old list, and one that reads it. Start again.',
       waiting: 'Running nodes that have yet to remove {node}: {count}. Play on.',
-      gone: 'No running node lists a dead one any more. Only an old list that has yet to be read can bring it back. If none is waiting, start again.',
+      gone: 'No running node lists a dead one any more. Only an old list that has yet to be read can bring it back. Resume any paused node, and play on. If no list is waiting, start again.',
     },
   },
   parted: {

@@ -16,7 +16,7 @@ export interface Failure {
 
 /** What the sides of a healed partition wait for. */
 const AWAITED = {
-  nothing: 'SWIM stops contacting a member that it has declared dead.',
+  nothing: 'SWIM soon stops contacting a member that it has declared dead.',
   message: 'The sides are waiting to hear from each other.',
   removal: 'Stale members get no calls. Seed nodes are retried, but only once they have been removed.',
   seed: 'Everyone still knows the seed nodes, so one call to a seed can bring the sides together.',

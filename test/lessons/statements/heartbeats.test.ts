@@ -200,7 +200,7 @@ test('in the task about a pause, n11 is the node that errs', () => {
 })
 
 statements('clock', 1, {
-  '5 nodes marked n3 stale. n3 itself marked no nodes stale.': (run) => {
+  '5 nodes marked n3 stale. n3 itself marked none.': (run) => {
     allHold(3, 'stale')(run)
     expect(run.changes().filter(({ observer }) => observer === 3)).toEqual([])
   },
