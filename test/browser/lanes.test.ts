@@ -297,3 +297,15 @@ test('kills at one instant are labelled together, and two lanes leave the round 
       .evaluate((one): DOMRect => one.getBoundingClientRect().toJSON())
   expect((await edges('.axis span')).bottom).toBeLessThanOrEqual((await edges('.lanes')).top + 1)
 })
+
+test('a fault’s shade ends with the fault, although its label is longer', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { actions: [{ at: 20, kind: 'partition', members: '0-5', forTicks: 20 }] })
+  await call(page, 'step', 10)
+  const shade = page.locator('.lane-bar.lasting')
+  await expect(partition(page)).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)')
+  const width = await shade.evaluate((one) => Number.parseFloat(getComputedStyle(one, '::before').width))
+  const label = await partition(page).boundingBox()
+  expect(width / (await roundPx(page))).toBeCloseTo(2, 0)
+  expect(label.width).toBeGreaterThan(1.5 * width)
+})
