@@ -22,6 +22,7 @@ export const en: LessonText = {
         },
       ],
       happened: '{doubters} marked n3 stale. n3 itself marked none.',
+      picture: 'A link snaps when its node presumes n3 dead. No message was lost.',
       why: 'n3’s timestamp stands still until its clock has caught up. That takes 6 seconds, which is more than the timeout. So n3 times out in the other tables even though it is running: a false positive. One clock wrote the timestamp and another checked it, which is never safe.',
       source: 'Lamport 1978',
     },

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'For a minute, n0 to n5 were cut off from the rest: a network partition. Each half has presumed the other dead, and removed it. But every node keeps calling a few fixed addresses, its seed nodes. For n6 to n11, these are n0, n1 and n2. Now the partition heals.',
+        'For a minute, n0 to n5 were cut off from the rest: a network partition. Each half has presumed the other dead, and removed it. But every node keeps calling a few fixed addresses, its seed nodes. For n6 to n11, these are n0, n1 and n2. The partition is about to heal.',
       question: 'Do the two halves merge again?',
       choices: [
         {
@@ -25,7 +25,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'These nodes run SWIM, and were also partitioned for a minute. But they stop contacting a member 30 seconds after declaring it dead. They call their seed nodes only to join. Now the partition heals.',
+        'These nodes run SWIM, and were also partitioned for a minute. But they stop contacting a member 30 seconds after declaring it dead. They call their seed nodes only to join. The partition is about to heal.',
       question: 'Do the two halves merge again?',
       choices: [
         {

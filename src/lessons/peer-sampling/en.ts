@@ -37,7 +37,7 @@ export const en: LessonText = {
           reply: 'What it drops lives on in its partner’s view. The dead entries only move around.',
         },
       ],
-      happened: 'After 10 rounds, only {dead} of the healer’s entries are for dead nodes.',
+      happened: '10 rounds after the kill, only {dead} of the healer’s entries are for dead nodes.',
       picture: 'The bars sort the entries by age. Those for dead nodes have a cross.',
       why: 'A dead node sends no new entries for itself. The healer keeps dropping its oldest entries, and only running nodes replace theirs. So the dead fade out, without a timeout or a ping. The few that remain are mostly young, because entries age only in a completed exchange.',
       source: 'Jelasity et al. 2007',

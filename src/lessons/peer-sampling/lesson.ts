@@ -139,6 +139,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([how]) => how === APART },
     },
   ],
+  finalPicture: { question: 0 },
   practice: {
     ...cluster({ policy: 'swapper', overlay: 'ring' }, [PARTITION], 4),
     check: {

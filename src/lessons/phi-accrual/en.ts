@@ -33,13 +33,13 @@ export const en: LessonText = {
         },
         {
           answer: 'They continue for as long as the network is slow',
-          reply: 'The long intervals are recorded too. In a history this short, they soon count as normal.',
+          reply: 'Longer intervals are recorded too. In a history this short, they soon count as normal.',
         },
       ],
       happened: 'False positives in each 7.5 seconds: {early}, then {middle}, then {late}.',
       picture:
         'The dark line is n0’s timeout for n2. φ is checked once a round, so a brief crossing has no mark.',
-      why: 'At first the long gaps look very unlikely, so φ soon reaches 8. But they are recorded too, and it then takes a longer silence: the timeout adapts. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
+      why: 'At first the long gaps look very unlikely, so φ soon reaches 8. Those that end without a false positive are recorded, and the timeout grows with them. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
       earlier: [
         {
           question: 'What happens to the false positives now?',

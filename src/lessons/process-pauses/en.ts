@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'n5 has been paused for almost 10 seconds. This can happen to any process, for example on an overloaded computer. The timeout is 5 seconds, so all the others presume n5 dead. It is about to resume.',
+        'n5 has been paused for almost 10 seconds. This can happen to any process, for example on an overloaded computer. Its clock keeps running. The timeout is 5 seconds, so all the others presume n5 dead. It is about to resume.',
       question: 'Which nodes will n5 presume dead when it resumes?',
       choices: [
         {

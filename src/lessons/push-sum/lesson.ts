@@ -107,6 +107,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([what]) => what === BIASED },
     },
   ],
+  finalPicture: { question: 1 },
   practice: { ...six([]), roundsPerSecond: 1 },
 }
 

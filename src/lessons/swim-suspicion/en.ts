@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These nodes run SWIM. Once a second, each pings one other node and waits for an ack. One missing ack proves little. Suspicions spread on the pings, and last several seconds. n5 is about to be killed.',
+        'These nodes run SWIM. Once a second, each pings one other node. Without an ack, it tries other paths before it suspects anyone. Suspicions spread on the pings, and last several seconds. n5 is about to be killed.',
       question: 'In which order will these five things happen?',
       events: [
         'A timer runs out: n5 is declared dead',

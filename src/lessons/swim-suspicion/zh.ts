@@ -5,7 +5,7 @@ export const zh: LessonText = {
   questions: [
     {
       scene:
-        '这些节点运行 SWIM，不发送心跳。每个节点每秒向另一个节点发送一次 ping 并等待 ack。一次未收到 ack 不足以判定失效。怀疑随 ping 传播，并会持续数秒。n5 即将被终止。',
+        '这些节点运行 SWIM，不发送心跳。每个节点每秒向另一个节点发送一次 ping 并等待 ack。收不到 ack 时，它先尝试其他路径，然后才怀疑对方。怀疑随 ping 传播，并会持续数秒。n5 即将被终止。',
       question: '下面五件事会按什么顺序发生？',
       events: [
         '计时器到期，n5 被判定失效',

@@ -77,7 +77,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `${COUNTERS} Its entry is then marked stale, is no longer sent to others, and is removed after another 8 seconds. n5 has just been killed. A minute later, does any node still list n5 as alive?`,
   ],
   suspicion: [
-    `${SWIM} Each node’s table holds a state for every member. Suspicions spread on the pings, and last several seconds. Node n5 is killed. In which order do these five things happen?`,
+    `${SWIM} Each node’s table holds a state for every member. Without an ack, a node tries other paths before it suspects anyone. Suspicions spread on the pings, and last several seconds. Node n5 is killed. In which order do these five things happen?`,
     `${SWIM} Node n5 has been paused for 5 seconds. The others list it as suspect, and their suspicion timers are running. Only a higher incarnation number overrides a suspicion, and only n5 can raise its own. Then it resumes. What makes the others list n5 as alive again?`,
   ],
   cost: [

@@ -110,14 +110,15 @@ slowTest.each([0, 1])(
 )
 
 slowTest.each([
-  [true, 'swapper'],
-  [false, 'healer'],
+  [true, 'partition', 42],
+  [false, 'kill', 12],
 ])(
-  'if the task was answered (%s), the summary shows the end of the %s’s run',
-  async (hasAnswered, policy) => {
+  'if the task was answered (%s), the summary shows the run with a %s, at round %i',
+  async (hasAnswered, fault, round) => {
     const { run, session } = await open(sampling, 4, 'ask')
     session.finish(hasAnswered)
-    await until(() => !session.get().isPreparing && run.player.store.get().cursorTick === 42 * 50)
-    expect(run.store.get().scenario.params.policy).toBe(policy)
+    await until(() => !session.get().isPreparing && run.player.store.get().cursorTick === 50 * round)
+    expect(run.store.get().scenario).toMatchObject({ params: { policy: 'swapper' } })
+    expect(run.store.get().scenario.actions[0].kind).toBe(fault)
   },
 )

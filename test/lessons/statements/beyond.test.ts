@@ -85,7 +85,7 @@ statements('sampling', 1, {
 
 statements('sampling', 2, {
   'half of the nodes have been killed': (run) => expect(run.running(run.asked)).toHaveLength(16),
-  'After 10 rounds, only 6% of the healer’s entries are for dead nodes.': (run) => {
+  '10 rounds after the kill, only 6% of the healer’s entries are for dead nodes.': (run) => {
     expect(overlayOf(run)).toMatchObject({ deadLinks: 8, links: 128 })
     expect(run.end - run.scenario.actions[0].at).toBe(10 * run.trace.ticksPerRound)
   },

@@ -210,6 +210,7 @@ statements('clock', 1, {
     expect([200, 440, 441].map(ownStampAt)).toEqual([4750, 4750, 5000])
   },
   'even though it is running': allRun,
+  'No message was lost': (run) => expect(run.sent(20, 39).filter(({ loss }) => loss)).toEqual([]),
 })
 
 statements('clock', 2, {

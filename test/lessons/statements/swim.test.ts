@@ -176,6 +176,12 @@ statements('learning', 1, {
 })
 
 statements('learning', 2, {
+  'Those that end without a false positive are recorded': (run) => {
+    const meanAt = (tick) => frameAt(run.trace, tick).notes[0][2]
+    const revivals = run.changes(2).filter(({ observer, belief }) => observer === 0 && belief === 'live')
+    expect(revivals.map(({ tick }) => meanAt(tick + 1) - meanAt(tick))).toEqual([0, 0, 0])
+    expect(meanAt(run.end)).toBeGreaterThan(meanAt(run.asked))
+  },
   'False positives in each 7.5 seconds: 120, then 33, then 4.': (run) =>
     expect(perPeriod(run)).toEqual([0, 120, 33, 4]),
 })
