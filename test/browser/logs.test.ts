@@ -282,7 +282,7 @@ test('the lesson replays its logs up to each answer, and leaves none open', asyn
   await page.getByLabel('All at about the same time').check()
   await page.getByRole('button', { name: 'Run it' }).click()
   await expect(page.locator('.lesson-happened')).toHaveText(
-    /^4 nodes logged the failure in the same second, 4.0\ss after/,
+    /^4 nodes declared it dead in the same second, 4.0\ss after/,
   )
   await expect(panel).toContainText('14:51:53')
   await page.getByRole('button', { name: 'Leave the lesson' }).click()

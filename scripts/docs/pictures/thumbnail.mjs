@@ -29,9 +29,11 @@ const LESSON_FILE = 'src/app/thumbnails/lesson-thumbnails.json'
 const EXPERIMENT_FILE = 'src/app/thumbnails/experiment-thumbnails.json'
 
 /** @type {{ LESSONS: LessonEntry[], QUESTIONS: { name: string, text: string }[] }} */
-export const { LESSONS, QUESTIONS } = await import(
+const { LESSONS, QUESTIONS } = await import(
   pathToFileURL(await bundle('thumbnails', 'scripts/docs/pictures/thumbnail-sources.ts')).href
 )
+
+export { LESSONS }
 
 /**
  * By name, the function that takes and saves a thumbnail, and returns its size in bytes.

@@ -257,8 +257,8 @@ function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) 
     const target = card.current?.querySelector<HTMLElement>('.lesson-why[tabindex]') ?? card.current
     target?.focus({ preventScroll: true })
     const find = (selectors: string) => card.current?.querySelector(selectors)
-    const way = find('.next-steps .prime, .next-steps .lesson-why, .lesson-stop .lesson-why')
-    if (way) return readFrom(way, way)
+    const ending = find('.next-steps .prime, .next-steps .lesson-why, .lesson-stop .lesson-why')
+    if (ending) return readFrom(ending, ending)
     card.current?.closest('.panel')?.scrollTo({ top: 0 })
     // On a phone the question is below the graph, and the student needs to see the graph now.
     window.scrollTo({ top: 0 })
