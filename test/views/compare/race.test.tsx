@@ -530,7 +530,7 @@ test('a suspected member has the chart of beliefs, with a scale and no count of 
   expect(hasBeliefChart(run, en)).toBe(true)
   const markup = markupOf(<RunBeliefChart run={run} node={1} />, en)
   expect(markup).toContain('1 believe it is alive, 10 suspect it, and 0 presume it dead')
-  expect(markup).toMatch(/>all 11<.*>0</)
+  expect(markup).toMatch(/>of 11<.*>0</)
   expect(markup).not.toContain('mistakes')
 })
 
