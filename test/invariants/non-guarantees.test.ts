@@ -141,8 +141,10 @@ describe('a central monitor', () => {
     expect(opinionsOf(3, beliefsAfter('central', one, 80))).toEqual(others(DEAD))
   })
 
-  test('knows nothing of earlier failures after a fresh start', () => {
-    const one = { actions: [kill(0, CALM), kill(4, CALM + 50), restart(0, CALM + 100)] }
-    expect(opinionsOf(4, beliefsAfter('central', one, 150))).toEqual([UNKNOWN, LIVE, LIVE, LIVE, LIVE])
+  test('detects after a fresh start that an initial member has failed, but not a later one', () => {
+    const actions = [kill(0, CALM), kill(4, CALM + 50), restart(0, CALM + 100)]
+    expect(opinionsOf(4, beliefsAfter('central', { actions }, 150))).toEqual(others(DEAD))
+    const joined = { actions: [{ at: 100, kind: 'join', node: 4, through: 0 }, ...actions] }
+    expect(opinionsOf(4, beliefsAfter('central', joined, 150))).toEqual([UNKNOWN, LIVE, LIVE, LIVE, LIVE])
   })
 })

@@ -5,14 +5,17 @@
  * through one node. Everyone learns of a failure within T_fail plus a round plus three latencies; the next
  * round makes up for a lost message.
  *
+ * The monitor knows the initial members in advance, and expects to hear from them too. Otherwise one that
+ * failed while the monitor was down would stay alive in every list.
+ *
  * Assumes that T_fail exceeds a round plus the latency.
  *
- * Not guaranteed: anything after the monitor fails. Neither its failure nor any later one is detected, and a
- * restarted monitor knows nothing of earlier failures. A member that only the monitor cannot reach is dead to
- * all.
+ * Not guaranteed: anything while the monitor is down. Neither its failure nor any other is detected then, and
+ * a restarted monitor knows nothing of a member that joined later and has failed. A member that only the
+ * monitor cannot reach is dead to all.
  */
 
-import { ABSENT, DEAD, LIVE, STALE } from '../core/members/belief.ts'
+import { ABSENT, DEAD, LIVE, STALE, UNKNOWN } from '../core/members/belief.ts'
 import { MEMBER_LIST } from '../core/members/holding.ts'
 import { checkTimeoutAssumption } from '../core/network/latency.ts'
 import { heartbeatTimeout } from '../core/parameters/main-parameter.ts'
@@ -89,10 +92,11 @@ export const central: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {
     const list = body as Float64Array
     if (kind !== REPLY) return stampEntries(list)
     const nodes = list.length / 2
-    return stampEntries(list, nodes).map((entry) => ({
-      ...entry,
-      belief: list[nodes + entry.member] as number,
-    }))
+    return Array.from(list.subarray(0, nodes), (stamp, member) => ({
+      member,
+      stamp,
+      belief: list[nodes + member] as number,
+    })).filter(({ belief }) => belief !== UNKNOWN)
   },
   members: (state) => state,
 }
@@ -105,9 +109,19 @@ function declareDead(state: HeartbeatState, env: BaselineEnv): void {
   })
 }
 
-function beginRound(state: HeartbeatState, env: Env): Outgoing[] {
+function beginRound(state: HeartbeatState, env: BaselineEnv): Outgoing[] {
   incrementHeartbeat(state, env)
-  return env.self === MONITOR ? [] : [call(state, REQUEST, env)]
+  if (env.self !== MONITOR) return [call(state, REQUEST, env)]
+  declareMissingDead(state, env)
+  return []
+}
+
+/** Declares dead the initial members that have not called within T_fail of the monitor's start. */
+function declareMissingDead({ beliefs, heardMs }: HeartbeatState, env: BaselineEnv): void {
+  for (let member = 0; member < env.nodes; member++) {
+    if (beliefs[member] !== UNKNOWN || env.absent.has(member)) continue
+    if (env.monotonicMs - (heardMs[member] as number) > env.params.tFailMs) beliefs[member] = DEAD
+  }
 }
 
 /** Sends the node's counter to the monitor. */
@@ -121,7 +135,7 @@ function reply({ stamps, beliefs }: HeartbeatState, to: number): Outgoing {
   const body = new Float64Array(2 * nodes)
   body.set(stamps)
   body.set(beliefs, nodes)
-  const entries = stamps.reduce((sum, stamp) => sum + (stamp === ABSENT ? 0 : 1), 0)
+  const entries = beliefs.reduce((sum, belief) => sum + (belief === UNKNOWN ? 0 : 1), 0)
   return { to, kind: REPLY, body, bytes: entries * BYTES_PER_ENTRY }
 }
 
@@ -132,8 +146,11 @@ function adoptList(state: HeartbeatState, list: Float64Array, { self }: Env): vo
   if ((list[MONITOR] as number) < (stamps[MONITOR] as number)) return
   for (let member = 0; member < nodes; member++) {
     const count = list[member] as number
-    if (member === self || count === ABSENT || count < (stamps[member] as number)) continue
-    stamps[member] = count
-    beliefs[member] = list[nodes + member] as number
+    const belief = list[nodes + member] as number
+    // A member that has never called the monitor has no counter.
+    const isCurrent = count === ABSENT ? belief === DEAD : count >= (stamps[member] as number)
+    if (member === self || !isCurrent) continue
+    stamps[member] = Math.max(count, stamps[member] as number)
+    beliefs[member] = belief
   }
 }

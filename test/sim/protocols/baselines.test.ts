@@ -375,10 +375,10 @@ describe('a central monitor', () => {
     const one = isolatedNode(central, { nodes: 4, self: 2, clockMs: 50_000 })
     const own = one.state.stamps[2]
     one.hear(0, kind(central, 'reply'), Float64Array.of(9, 7, 99_999, ABSENT, LIVE, LIVE, DEAD, DEAD))
-    expect([...one.state.beliefs], 'it has never heard of node 3').toEqual([LIVE, LIVE, LIVE, UNKNOWN])
+    expect([...one.state.beliefs], 'node 3 has never called').toEqual([LIVE, LIVE, LIVE, DEAD])
     expect(one.state.stamps[2]).toBe(own)
     one.hear(0, kind(central, 'reply'), Float64Array.of(9, 6, ABSENT, ABSENT, LIVE, DEAD, LIVE, LIVE))
-    expect([one.state.beliefs[1], one.state.stamps[1]]).toEqual([LIVE, 7])
+    expect([one.state.beliefs[1], one.state.stamps[1], one.state.beliefs[3]]).toEqual([LIVE, 7, DEAD])
   })
 
   test('has a reordered, older list ignored', () => {

@@ -8,13 +8,21 @@ let timer = Infinity
 function start() {
   memberList[self] = newGeneration()
   beliefs[self] = LIVE
-  heard[self] = elapsed()
+  heard = perMember(elapsed())
 }
 
 function onRound() { // A heartbeat also asks for the list.
   memberList[self] += 1
   heard[self] = elapsed()
-  if (self !== MONITOR) sendToMonitor('request')
+  if (self === MONITOR) markMissingDead()
+  else sendToMonitor('request')
+}
+
+function markMissingDead() { // Members that have never called.
+  for (const id of having(beliefs, UNKNOWN)) {
+    if (lateJoiners.includes(id)) continue
+    if (elapsed() - heard[id] > tFailMs) beliefs[id] = DEAD
+  }
 }
 
 function onLeave() {
@@ -49,17 +57,17 @@ function markDead(id) {
 }
 
 function sendList(id) { // The counters, followed by the beliefs.
-  let known = 0
-  for (const count of memberList) if (count !== ABSENT) known += 1
+  const known = nodes - having(beliefs, UNKNOWN).length
   send(id, 'reply', join(memberList, beliefs), known * 9)
 }
 
 function adoptList(list) { // Believe what the monitor believes.
   if (list[MONITOR] < memberList[MONITOR]) return
   for (const id of range(nodes)) {
-    const isOld = list[id] === ABSENT || list[id] < memberList[id]
-    if (id === self || isOld) continue
-    memberList[id] = list[id]
+    let isCurrent = list[id] >= memberList[id]
+    if (list[id] === ABSENT) isCurrent = list[nodes + id] === DEAD
+    if (id === self || !isCurrent) continue
+    memberList[id] = max(list[id], memberList[id])
     beliefs[id] = list[nodes + id]
   }
 }
