@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { describeError } from '../../src/formats/describe-error.ts'
 import { zh } from '../../src/locales/zh.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { contentOf, errorOf, read, sentenceOf } from '../support/files.ts'
 
@@ -40,7 +41,7 @@ test('a plan warns of its bare ticks and of its presets’ latency, unless it na
     ['scenario.params.latencyMinTicks', 300, 10],
     ['scenario.params.latencyMaxTicks', 800, 10],
   ])
-  expect(JSON.parse(contentOf(file).text).rules).toBe(7)
+  expect(JSON.parse(contentOf(file).text).rules).toBe(RULES_EDITION)
   for (const named of [
     { ...file, rules: 6 },
     { ...file, scenario: { ...file.scenario, rules: '6' } },

@@ -4,6 +4,7 @@ import { inProject } from '../../scripts/project.mjs'
 import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { contentOf, errorOf, sample, sampleJson, sentenceOf } from '../support/files.ts'
 import { release } from '../support/release.ts'
@@ -228,7 +229,7 @@ describe('plans', () => {
     for (const plan of [release.plan, sampleJson('x-plan')])
       expect(contentOf(plan)).toMatchObject({
         kind: 'plan',
-        text: JSON.stringify({ rules: 7, ...plan }),
+        text: JSON.stringify({ rules: RULES_EDITION, ...plan }),
         warnings: [],
       })
   })

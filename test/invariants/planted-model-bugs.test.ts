@@ -12,7 +12,7 @@ import { NEIGHBOUR_INVARIANTS } from '../../src/sim/invariants/neighbours.ts'
 import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from '../../src/sim/invariants/real-systems.ts'
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
 import { byStream, messageTo, PUSH_PULL } from '../../src/sim/protocols/swim/messages.ts'
-import type { PlainState } from '../../src/sim/protocols/swim/state.ts'
+import { NOT_LISTED, type PlainState } from '../../src/sim/protocols/swim/state.ts'
 import { slowTest } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -249,6 +249,22 @@ const PLANTED: Readonly<Record<string, Planted>> = {
           const left = state.beliefs.indexOf(REMOVED)
           if (left < 0) return outgoing
           return [...outgoing, byStream(messageTo(state, left, PUSH_PULL, {}, [], env.params as never))]
+        },
+      }),
+    },
+  },
+  'a ping readmits a deleted member at the incarnation of its confirm': {
+    invariant: 'readmitted',
+    scenario: swim({ dialect: 'paper', pushPullMs: 0 }, [
+      { at: 200, kind: 'kill', node: 1 },
+      { at: 600, kind: 'restart', node: 1 },
+    ]),
+    bug: {
+      protocol: (protocol: Protocol<PlainState>) => ({
+        ...protocol,
+        onMessage(state, message, env) {
+          if (state.beliefs[message.from] === DEAD) state.statuses[message.from] = NOT_LISTED
+          return protocol.onMessage(state, message, env)
         },
       }),
     },

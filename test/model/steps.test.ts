@@ -222,11 +222,22 @@ describe('a member that is taken back', () => {
     ['a new timestamp', {}, 250, /gets a new timestamp for n3, so/],
     ['a new heartbeat', { protocol: 'phi' }, 250, /gets? a new heartbeat for n3, so/],
     ['its refutation', swim('paper'), 40, /higher incarnation \(version number\) for n3, 0 → 1, so/],
-    ['a rejoin', swim('paper'), 200, /declared dead,? (that )?counts as a rejoin, so/],
+    ['its answer to a confirm', swim('paper'), 200, /higher incarnation .* for n3, 0 → 1, so/],
     ['its refutation of a death', swim('memberlist'), 200, /higher incarnation .* for n3, 1 → 2, so/],
   ])('owes that to %s', async (_, raw, forTicks, expected) => {
     const run = await afterFault(raw, { at: 60, kind: 'freeze', forTicks })
     expect((await stepUntil(run, /marks? (it|n3) alive/)).at(-1)).toMatch(expected)
+  })
+
+  test('owes that to a rejoin if the observer had lost everyone, and started afresh', async () => {
+    const cutOff = { at: 60, kind: 'partition', members: '1', forTicks: 200 }
+    const run = openLocalRun(scenarioOf({ ...swim('paper'), nodes: 2, actions: [cutOff] }))
+    await drawAt(run, 61)
+    const captions = await stepUntil(run, /rejoin/)
+    expect(captions.join(' ')).toMatch(
+      /so n0 marks it dead.*no live member left and must join again, so .* removed/,
+    )
+    expect(captions.at(-1)).toMatch(/After being declared dead, that counts as a rejoin, so/)
   })
 
   test('does not owe it to an ack', async () => {

@@ -1,9 +1,7 @@
 /** A result that is true but surprising says why, and only when that cause is at work. */
 import { expect, test } from 'vitest'
 import { en as t } from '../../src/locales/en.ts'
-import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
-import { slowTest } from '../support/cases.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { FIGURES } from '../support/page-text/failures.tsx'
 import { scenarioOf } from '../support/play.ts'
@@ -48,32 +46,4 @@ test.each([
 test('a clock that jumps after the crash is no head start', async () => {
   const jumps = [0, 1, 2, 4].map((node) => ({ at: 205, kind: 'offset', node, aheadMs: 60_000 }))
   expect(await detectionOf(open({}, kill(200), ...jumps))).toMatchObject({ ms: 125, headStart: null })
-})
-
-async function echoTicks(dialect, healTick) {
-  const run = open(
-    { protocol: 'swim', params: { dialect, roundMs: 250, probeTimeoutMs: 125, ticksPerRound: 20 } },
-    kill(160),
-    { at: 184, kind: 'partition', members: '0,1' },
-    { at: healTick, kind: 'heal' },
-  )
-  const ticks = []
-  for (let tick = 10; tick < 1000; tick += 20) {
-    await drawAt(run, tick)
-    if (readTracedCluster(run, t).caption().text.includes('Old news')) ticks.push(tick)
-  }
-  return { ticks, falsePositives: tradeOffOf(run).falsePositives.givenUp }
-}
-
-test('SWIM explains its false positives after a heal for as long as they rise', async () => {
-  const ticks = Array.from({ length: 24 }, (_, round) => 390 + 20 * round)
-  expect(await echoTicks('paper', 380)).toEqual({ ticks, falsePositives: 49 })
-})
-
-slowTest.each([
-  ['paper', 200],
-  ['paper', 700],
-  ['memberlist', 380],
-])('no verdict echoes in %s after a heal at tick %i', async (dialect, tick) => {
-  expect((await echoTicks(dialect, tick)).ticks).toEqual([])
 })

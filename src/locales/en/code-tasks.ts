@@ -155,6 +155,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
     watched: 'Without repair, only a node’s k successors get its heartbeats or time it out.',
     carried: 'A full member list is sent over a stream.',
     aloof: 'No node contacts a member that it has removed.',
+    readmitted: 'A dead member returns only with a higher incarnation number.',
     patient: 'No member is declared dead before it has been silent for T_fail.',
     ascending: 'A member’s counter never decreases.',
     echoed: 'No member is marked alive before it has replied.',

@@ -38,8 +38,6 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       truths: { running: 'up', paused: 'paused', cutOff: 'cut off' },
       inWords: (truth: string): string => `wrong: it is ${truth}`,
       wrongly: (belief: string): string => `${belief}, wrongly`,
-      echo: (node: number): string =>
-        `Old news that ${nodeName(node)} is dead keeps going round: nodes add ${nodeName(node)} back, then wrongly drop it again.`,
       legend: 'accuses a member that is not down',
     },
     narration: {

@@ -235,6 +235,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
         `${does(observers, 'gets')} a new ${stamp} for ${names(members)}`,
       incarnation: (members: Nodes, now: string, old: string): string =>
         `It carries a higher incarnation (version number) for ${names(members)}, ${old} → ${now}`,
+      startsAfresh: (observers: Nodes): string =>
+        `${does(observers, 'has', 'have')} no live member left and must join again`,
       rejoinByPing: (): string => 'A ping from a member that was declared dead counts as a rejoin',
       rejoin: (_observers: Nodes, members: Nodes): string =>
         `It says that ${does(members, 'is', 'are')} alive. After being declared dead, that counts as a rejoin`,

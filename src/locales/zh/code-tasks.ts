@@ -140,6 +140,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     watched: '不修复环时，只有节点的 k 个后继接收它的心跳并判定它超时。',
     carried: '完整的成员列表通过流传输。',
     aloof: '没有节点联系自己已移除的成员。',
+    readmitted: '已被判定失效的成员只能凭更高的 incarnation 编号重新加入。',
     patient: '成员无消息的时间未满 T_fail 时，不会被判定失效。',
     ascending: '成员的计数从不倒退。',
     echoed: '成员应答之前，没有节点认为它存活。',

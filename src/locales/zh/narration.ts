@@ -28,7 +28,6 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       truths: { running: '在运行', paused: '仅暂停', cutOff: '被隔离' },
       inWords: (truth) => `有误：实际${truth}`,
       wrongly: (belief) => `${belief}，判断有误`,
-      echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又错误地将它移除。`,
       legend: '判断有误：该成员并未宕机',
     },
     narration: {

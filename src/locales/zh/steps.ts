@@ -196,6 +196,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
         withSpaces`${names(observers)} 得到 ${names(members)} 的新${stamp}`,
       incarnation: (members, now, old) =>
         `消息带有 ${names(members)} 更高的 incarnation 编号（版本号）：${old} → ${now}`,
+      startsAfresh: (observers) => `${names(observers)} 的列表中已没有其他存活成员，需要重新加入集群`,
       rejoinByPing: () => '已被判定失效的成员发来 ping，视为重新加入',
       rejoin: (_observers, members) => `消息称已被判定失效的 ${names(members)} 存活，视为重新加入`,
       majority: (observers, members) => `${names(observers)} 发现多数节点都联系不上 ${names(members)}`,

@@ -11,18 +11,15 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import {
   countAware,
-  countGivenUp,
   type DetectionCounts,
   detectionCountsOf,
   isDetectedByAll,
 } from '../../sim/trace/queries/detection.ts'
-import { echoedMembersAt } from '../../sim/trace/queries/echoes.ts'
 import { transitionsOf } from '../../sim/trace/queries/process-events.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { Phase, Spread } from '../cluster.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
-import { presenterFor } from '../presenters/registry.ts'
 import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
 import { reportAtCursor } from '../simulated/current-step.ts'
 import { messagesInFlight } from '../simulated/messages-in-flight.ts'
@@ -104,14 +101,12 @@ function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
   const followed = run.store.get().status === 'starting' ? null : spread
   const isSlowRound = !followed && !reading && lastMove === 'slow-round' && run.shownTick < cursorTick
   const others = [...frame.up.keys()].filter((node) => node !== focus && isRunning(frame, node))
-  const echoed = once(() => (isSplit() ? null : echoedMember(run, focus)))
   // While the focus member's failure is still being detected, that is more urgent than the sides of a whole network.
   const isAboutSides = (): boolean =>
     !isSplit() &&
     topic.kind !== 'member' &&
     detectsFailures(run.protocol) &&
-    (counts.truth === 'up' || isDetectedByAll(counts)) &&
-    echoed() === null
+    (counts.truth === 'up' || isDetectedByAll(counts))
   return {
     ...common,
     run,
@@ -127,7 +122,6 @@ function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
     isAboutMember: topic.kind === 'member' || !isRunning(frame, focus),
     isAboutSides,
     healing: once(() => (isAboutSides() ? readHealing(run) : null)),
-    echoed,
     comeback: () => (isSplit() ? null : readComeback(run, topic)),
     /** The focus member's own stamp and those that the others hold of it; null unless all have one. */
     stamps: once(() => {
@@ -232,14 +226,4 @@ export function countExpiredOnResume({ trace, frame, protocol, schedule }: Run, 
         act.kind === 'wake' && act.node === member && act.tick === last.tick && act.after <= frame.tick,
     )
     .flatMap(({ changes }) => changes.filter(({ from }) => from === LIVE)).length
-}
-
-/** Returns a running member that is declared dead over and over, preferably the focus member. */
-function echoedMember({ trace, frame, protocol, schedule }: Run, focus: number): number | null {
-  const { params, code } = schedule.scenario
-  if (code || !presenterFor(protocol).echoesVerdicts?.(params)) return null
-  const members = echoedMembersAt(trace, frame.tick).filter(
-    (member) => isRunning(frame, member) && countGivenUp(detectionCountsOf(frame, member)) > 0,
-  )
-  return members.includes(focus) ? focus : (members[0] ?? null)
 }

@@ -141,11 +141,6 @@ const RULES = [
     const back = comeback()
     return back && t.narration.back(back.member, back.behind, back.observers)
   }),
-  rule('verdict-echo', 'trace', ({ echoed, isAboutMember }, t, rest) => {
-    const member = echoed()
-    if (member === null) return null
-    return isAboutMember ? `${rest()} ${t.verdicts.echo(member)}` : t.verdicts.echo(member)
-  }),
 
   // A cut link that has not split the network
   rule('link-cut', 'trace', ({ run, counts, isAboutMember, isSplit }, t, rest) => {

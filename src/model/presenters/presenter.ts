@@ -94,8 +94,6 @@ export interface Presenter {
   describeApart(apart: Apart, t: Messages): string | null
   /** Whether nodes stop contacting a member that they hold dead, so that a split cluster may stay split. */
   ignoresDead?(params: ScenarioParams): boolean
-  /** Whether an old verdict can remove a member again after it has been added back. */
-  echoesVerdicts?(params: ScenarioParams): boolean
 }
 
 /** Why a belief changed. */

@@ -138,6 +138,7 @@ export const swim: Partial<Presenter> = {
       }
     }
     if (from !== DEAD || to !== REMOVED) return null
+    if (params.dialect === 'paper') return { text: reasons.startsAfresh }
     const keptMs = Number(params.dialect === 'serf' ? params.reconnectTimeoutMs : params.gossipToDeadMs)
     return {
       text: (observers, members) => reasons.expired(observers, members, t.format.longDuration(keptMs)),
@@ -152,8 +153,6 @@ export const swim: Partial<Presenter> = {
   },
 
   ignoresDead: ({ dialect, rejoinMs }) => dialect === 'paper' || (dialect === 'memberlist' && rejoinMs === 0),
-
-  echoesVerdicts: ({ dialect }) => dialect === 'paper',
 
   describeApart({ params }, { largeCluster }) {
     if (params.dialect === 'serf') return params.reconnectAll ? null : largeCluster.apartSeldom
@@ -188,9 +187,8 @@ function explainUpdate(
     return part && !isOwnPing ? { text: piggyback, isVague: true } : null
   const pair = node * frame.nodes + member
   const [old, now] = [frame.stamps[pair] as number, after.stamps[pair] as number]
-  // The paper deletes a dead member, so its incarnation no longer matters.
-  const isCompared = from === SUSPECT || (from === DEAD && !isPaper)
-  if (isCompared && now > old) {
+  // A removed member has no incarnation in the list to compare with.
+  if (from !== REMOVED && now > old) {
     const text = (stamp: number): string => formatStamp(run.protocol, stamp, t)
     return {
       text: (_observers, members) => reasons.incarnation(members, text(now), text(old)),

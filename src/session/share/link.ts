@@ -15,6 +15,7 @@ import {
 import { presetsOf } from '../../sim/core/scenario-variation.ts'
 import { readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
+import { mayDifferSince } from './corrections.ts'
 import type { inflate } from './deflate.ts'
 
 /** A link's contents. */
@@ -301,7 +302,11 @@ export function checkSharedDigest(
   { scenario, tick, digest: expected, rules }: SharedRun,
 ): Result<SharedRun> {
   const { digest } = here
-  const isSame = here.tick === tick && here.scenario === scenario
-  if (!isSame || expected === null || digest === null || digest === expected) return ok(here)
-  return err(rules === here.rules ? 'other-digest' : 'other-rules', { digest, expected })
+  if (here.tick !== tick || here.scenario !== scenario) return ok(here)
+  const isCompared = expected !== null && digest !== null
+  if (isCompared && digest !== expected)
+    return err(rules === here.rules ? 'other-digest' : 'other-rules', { digest, expected })
+  // A digest vouches only for the run up to the cursor, and a large cluster has none.
+  const isUnchecked = !isCompared || scenario.actions.some(({ at }) => at >= tick)
+  return isUnchecked && mayDifferSince(rules, scenario) ? err('corrected-rules') : ok(here)
 }

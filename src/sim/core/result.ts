@@ -49,6 +49,7 @@ export type InputErrorCode =
   | 'link-inflates-too-far'
   | 'other-digest'
   | 'other-rules'
+  | 'corrected-rules'
   | 'silence-too-short'
   | 'answer-too-late'
   | 'help-too-late'

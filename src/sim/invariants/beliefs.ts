@@ -30,14 +30,22 @@ const stampsNeverDecrease: Invariant = {
       impersonationsIn(run).flatMap(({ node, as }) => (as.name === undefined ? [] : [node])),
     )
     const known = new Map<string, number>()
+    // SWIM's confirm deletes a member at any incarnation, and the entry then shows the confirm's.
+    const confirmed = new Set<string>()
+    if (run.scenario.params.dialect === 'paper')
+      visitEvents(run, {
+        judge(tick, observer, subject, _from, to) {
+          if (to === DEAD) confirmed.add(`${tick}/${observer}/${subject}`)
+        },
+      })
     visitEvents(run, {
       up(_tick, node) {
         for (let subject = 0; subject < nodes; subject++) known.delete(`${node}/${subject}`)
       },
       learn(tick, observer, subject, stamp) {
-        // Each name has its own incarnation numbers.
-        if (renamed.has(subject)) return
         const key = `${observer}/${subject}`
+        // Each name has its own incarnation numbers.
+        if (renamed.has(subject) || confirmed.has(`${tick}/${key}`)) return
         const before = known.get(key) ?? Number.NEGATIVE_INFINITY
         assertAt(stamp > before, tick, () => `the stamp of ${key} goes from ${before} to ${stamp}`)
         known.set(key, stamp)

@@ -80,6 +80,28 @@ const noContactWithRemoved: Invariant = {
   },
 }
 
+const readmitsOnlyNewer: Invariant = {
+  name: 'readmitted',
+  sentence: 'in the SWIM paper’s dialect, a dead member returns only with a higher incarnation',
+  protocols: ['swim'],
+  check(run) {
+    if (run.scenario.params.dialect !== 'paper') return
+    const stamps = new Map<string, number>()
+    const deletedAt = new Map<string, number>()
+    visitEvents(run, {
+      learn: (_tick, observer, subject, stamp) => stamps.set(`${observer}/${subject}`, stamp),
+      judge(tick, observer, subject, from, to) {
+        const pair = `${observer}/${subject}`
+        const stamp = stamps.get(pair) as number
+        if (to === DEAD) deletedAt.set(pair, stamp)
+        if (from !== DEAD || to === REMOVED) return
+        const isNewer = stamp > (deletedAt.get(pair) as number)
+        assertAt(isNewer, tick, () => `${observer} readmits ${subject} at incarnation ${stamp}`)
+      },
+    })
+  },
+}
+
 const noFailureBeforeTimeout: Invariant = {
   name: 'patient',
   sentence: 'no member is marked failed before it has been silent for T_fail on the monotonic clock',
@@ -211,6 +233,7 @@ function driftingNodes(run: FinishedRun): ReadonlySet<number> {
 export const REAL_SYSTEM_INVARIANTS = [
   fullListsUseStreams,
   noContactWithRemoved,
+  readmitsOnlyNewer,
   noFailureBeforeTimeout,
   countersNeverDecrease,
   aliveOnlyAfterEcho,

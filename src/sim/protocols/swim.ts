@@ -13,10 +13,11 @@
  * otherwise. The `serf` dialect is what Serf and Consul run: memberlist plus reconnects
  * (swim/push-pull.ts) and swim/serf.ts.
  *
- * Where the paper is silent: suspects remain ping targets; a ping from an unlisted member adds it; a node
- * joins by asking a seed for its list; an isolated member asks a seed again (in memberlist only an operator
- * can rejoin it). A process starts at incarnation 0, or 1 in memberlist, whatever its predecessor had
- * reached.
+ * Where the paper is silent: suspects remain ping targets; a ping from an unknown member adds it; a node
+ * joins by asking a seed for its list. A deleted member returns only with a newer incarnation than its
+ * confirm's (swim/precedence.ts), and is told of that confirm when it pings. A node that has deleted all
+ * others forgets them and asks a seed again (in memberlist only an operator can rejoin it). A process starts
+ * at incarnation 0, or 1 in memberlist, whatever its predecessor had reached.
  *
  * The paper covers neither name nor address conflicts. For names see swim/name-conflicts.ts and swim/serf.ts.
  * If a process advertises another's address, that node gets its messages and ignores pings not meant for it.
@@ -70,6 +71,7 @@ import {
   sendNacks,
 } from './swim/probe.ts'
 import {
+  forgetDeletedIfAlone,
   joinSeed,
   mergeRemoteState,
   pushPull,
@@ -88,7 +90,7 @@ import {
 import { restoreMembers, startMember } from './swim/start.ts'
 import { initialSwimState, memberCount, nodeAt, type PlainState, type SwimState } from './swim/state.ts'
 import { dueAt, firstDeadline } from './swim/suspicion.ts'
-import { accusationUpdate, aliveUpdate } from './swim/update.ts'
+import { accusationUpdate, aliveUpdate, type Update } from './swim/update.ts'
 
 /** Consul's and Serf's name where they have one, else memberlist's. */
 const REAL_NAMES: Readonly<Record<string, string>> = {
@@ -170,6 +172,8 @@ const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume
       Object.assign(state, { wakeTick: NEVER, sendTick: NEVER })
       return []
     }
+    // Before the timers, so that the last member's death and its removal are separate steps.
+    if (env.tick >= state.roundTick) forgetDeletedIfAlone(state, settings, env)
     let outgoing = concatMessages(expire(state, settings, env), gossipIfDue(state, settings, env))
     const { probe } = state
     if (probe !== null) outgoing = concatMessages(outgoing, advanceProbe(state, probe, settings, env))
@@ -261,12 +265,13 @@ function handleMessage(
   const body = message.body as SwimBody
   const isFallback = message.transport === 'stream' && !usesTcpPackets(settings)
   switch (kind) {
-    case PING:
+    case PING: {
       // The ping was meant for an earlier process with another name.
       if (body.target !== env.self) return NO_MESSAGES
-      admitSender(state, from, body, settings, env)
       if (isFallback) return [byStream(messageTo(state, from, ACK, { ping: body.ping }, [], settings))]
-      return [withPiggyback(state, replyTo(message), ACK, { ping: body.ping }, settings)]
+      const confirm = admitSender(state, from, body, settings, env)
+      return [withPiggyback(state, replyTo(message), ACK, { ping: body.ping }, settings, confirm)]
+    }
     case PING_REQ:
       return body.target === env.self
         ? NO_MESSAGES
@@ -310,11 +315,21 @@ function replyTo({ from, body }: Message): number {
   return other < 0 ? from : other
 }
 
-/** In the paper's dialect, a ping from an unlisted member adds it. */
-function admitSender(state: SwimState, from: number, body: SwimBody, settings: SwimSettings, env: Env): void {
-  if (settings.dialect !== 'paper') return
-  if (isAliveOrSuspect(at(state.statuses, from))) return
+/**
+ * In the paper's dialect, a ping from an unlisted member counts as its alive. If that is too old to readmit it,
+ * returns the confirm for the ack to carry, so that the member takes a newer incarnation.
+ */
+function admitSender(
+  state: SwimState,
+  from: number,
+  body: SwimBody,
+  settings: SwimSettings,
+  env: Env,
+): readonly Update[] | undefined {
+  const isListed = (): boolean => isAliveOrSuspect(at(state.statuses, from))
+  if (settings.dialect !== 'paper' || isListed()) return undefined
   applyUpdate(state, aliveUpdate(from, body.incarnation, body.sender, 0), settings, env)
+  return isListed() ? undefined : [accusationUpdate('dead', from, at(state.incarnations, from), env.self)]
 }
 
 /** Runs all expired timers except the probe's. */

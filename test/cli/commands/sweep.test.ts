@@ -224,22 +224,29 @@ const OLD_PLAN = JSON.parse(OLD_SEEDS.split('\n')[0])
 const meansOf = (table: string) =>
   JSON.parse(table).figures.flatMap(({ outcome, mean }) => (outcome === 'allDetected' ? mean : []))
 
-test.each(['plan.jsonl', 'plan.jsonl.part'])('sweep keeps a %s that did not vary the seed', async (name) => {
+/** The same results as if this edition had measured them, so that only their seeds are out of date. */
+const SAME_EDITION_SEEDS = OLD_SEEDS.replaceAll('"rules":7', `"rules":${RULES_EDITION}`)
+
+test.each([
+  ['plan.jsonl', 'older', 'every seed had the same trials', SAME_EDITION_SEEDS],
+  ['plan.jsonl.part', 'older', 'every seed had the same trials', SAME_EDITION_SEEDS],
+  ['plan.jsonl', 'edition-7', 'results of rules edition 7', OLD_SEEDS],
+])('sweep keeps a %s that did not vary the seed as .%s', async (name, suffix, reason, results) => {
   writeFileSync(path('plan.json'), JSON.stringify(OLD_PLAN))
-  writeFileSync(path(name), OLD_SEEDS)
+  writeFileSync(path(name), results)
   const { code, stdout, stderr } = await sweep([path('plan.json')])
   expect(code).toBe(0)
-  expect(stderr).toContain(`every seed had the same trials. They are kept in ${path(name)}.older,`)
-  expect(read(`${name}.older`)).toBe(OLD_SEEDS)
+  expect(stderr).toContain(`${reason}. They are kept in ${path(name)}.${suffix},`)
+  expect(read(`${name}.${suffix}`)).toBe(results)
   expect(new Set(meansOf(stdout)).size).toBe(3)
 
   expect(await alone(), 'its own results need no copy').toBe(stdout)
   expect(await merge([path('plan.jsonl')])).toEqual({ code: 0, stdout, stderr: '' })
-  expect(readdirSync(folder).sort()).toEqual(['plan.json', 'plan.jsonl', `${name}.older`])
+  expect(readdirSync(folder).sort()).toEqual(['plan.json', 'plan.jsonl', `${name}.${suffix}`])
 })
 
 test.each([
-  ['older', OLD_SEEDS],
+  ['older', SAME_EDITION_SEEDS],
   ['edition-6', OLD_SEEDS.replaceAll('"rules":7', '"rules":6')],
 ])('a copy ending in .%s is neither overwritten nor made twice', async (suffix, results) => {
   writeFileSync(path('plan.json'), results.split('\n')[0])

@@ -18,9 +18,10 @@ import {
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
+import { mayDifferSince } from '../../../session/share/corrections.ts'
 import { type Inflate, LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
-import type { InputError, Result } from '../../../sim/core/result.ts'
+import { err, type InputError, type Result } from '../../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { pageUrl } from '../../route.ts'
@@ -34,7 +35,7 @@ interface CustomLesson {
   readonly texts: LessonText
   /** Its JSON for the current rules edition, for the editor. */
   readonly written: LessonJson
-  /** What the lesson has that the page ignores. */
+  /** What the lesson has that the page ignores, or that may now run differently. */
   readonly warnings: readonly InputError[]
 }
 
@@ -53,12 +54,13 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
       ...stop,
       scenario: withoutDefaults(scenario, registry),
     }))
+    const mayDiffer = scenarios.some((scenario) => mayDifferSince(lesson.rules, scenario))
     return {
       title: lesson.title,
       lesson: { questions, practice: questions.at(-1) as Question },
       texts: { questions: lesson.questions.map(toTexts), practice: '' },
       written: { ...lesson, rules: RULES_EDITION, questions: written },
-      warnings: root.source.warnings,
+      warnings: [...root.source.warnings, ...(mayDiffer ? [err('corrected-rules').error] : [])],
     }
   })
 }

@@ -19,7 +19,7 @@ import { createRows, createRowView, type RowCursor } from './rows.ts'
 import { createSuspicions } from './suspicions.ts'
 
 /** The record of an unknown member: status, incarnation, … in the order of the fields below. */
-const UNKNOWN_RECORD = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0]
+const UNKNOWN_RECORD = [NOT_LISTED, 0, ABSENT, 0, 0, ABSENT, UNKNOWN, 0, 0, 0, 0, 0, 0]
 
 /** Creates the protocol together with the lists of all nodes, or of one shard's range. */
 export function createCompactSwim(
@@ -44,6 +44,7 @@ export function createCompactSwim(
     notes: [field(8), field(9), field(10)] as const,
     order: createOrders(nodes, cursor, range),
     suspicions: createSuspicions(nodes, cursor, field(11)),
+    readmissions: field(12),
     changed: () => rows.othersIn(cursor.row),
   }
   const rest = createRowView({ ...initialScalars({ nextRoundTick: 0 }), quitTick: undefined }, nodes, cursor)

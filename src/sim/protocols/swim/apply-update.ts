@@ -34,6 +34,8 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
     applyLeaveIntent(state, update, settings, env)
     return
   }
+  // The member has returned since this confirm.
+  if (word === 'dead' && incarnation < at(state.readmissions, member)) return
   switch (updateVerdict(settings, word, heldStateOf(state, member, env), ageOf(state, update))) {
     case 'ignore':
       return
@@ -44,6 +46,10 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
       if (update.meta !== at(state.metas, member)) refute(state, incarnation, settings, env)
       return
     case 'add':
+      addMember(state, update, settings, env)
+      return
+    case 'readmit':
+      put(state.readmissions, member, incarnation)
       addMember(state, update, settings, env)
       return
     case 'mark-alive':
@@ -72,25 +78,15 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
       )
       rebroadcast(state, update, settings)
       return
-    case 'mark-dead': {
-      const stored = at(state.incarnations, member)
+    case 'mark-dead':
       dropSuspicion(state, member)
-      // The paper's confirm may carry an older incarnation than the stored one.
-      setStatus(
-        state,
-        member,
-        from === member ? STATUS_LEFT : STATUS_DEAD,
-        Math.max(incarnation, stored),
-        env,
-      )
+      setStatus(state, member, from === member ? STATUS_LEFT : STATUS_DEAD, incarnation, env)
       // Serf includes left members in push-pull, so a node that was cut off does not consider them failed.
       if (settings.dialect === 'serf' && from === member) put(state.leaveIntents, member, 1)
       markLeftIfIntended(state, member)
       if (settings.dialect === 'paper') dropFromOrder(state, member)
-      // Reuse the update object where possible, since thousands of nodes share it.
-      rebroadcast(state, incarnation < stored ? { ...update, incarnation: stored } : update, settings)
+      rebroadcast(state, update, settings)
       return
-    }
   }
 }
 

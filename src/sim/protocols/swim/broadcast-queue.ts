@@ -53,8 +53,7 @@ export function enqueue<T>(
   bytes: number,
   transmits = 0,
 ): void {
-  const old = queue.subjects.indexOf(subject)
-  if (old >= 0) removeFrom(queue, old, 1)
+  dequeue(queue, subject)
   const key = transmits * ONCE + (MAX_BYTES - 1 - bytes) * IDS + (IDS - 1 - queue.nextId++)
   // A new update usually goes first.
   if (key < (queue.sortKeys.at(-1) ?? Number.POSITIVE_INFINITY)) {
@@ -63,6 +62,12 @@ export function enqueue<T>(
     queue.sortKeys.push(key)
   } else insertSorted(queue, { updates: [update], subjects: [subject], sortKeys: [key] })
   if (queue.sortKeys.length > MAX_QUEUED) removeFrom(queue, 0, queue.sortKeys.length - TRIMMED_LENGTH)
+}
+
+/** Drops the update about a subject, if there is one. */
+export function dequeue<T>(queue: BroadcastQueue<T>, subject: number): void {
+  const index = queue.subjects.indexOf(subject)
+  if (index >= 0) removeFrom(queue, index, 1)
 }
 
 /** Returns the updates for the next message and counts them as transmitted. */

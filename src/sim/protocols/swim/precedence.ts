@@ -17,6 +17,8 @@ export type UpdateVerdict =
   | 'ignore'
   /** Add an unlisted member. */
   | 'add'
+  /** Add a deleted member again. */
+  | 'readmit'
   /** Mark it alive at the update's incarnation. */
   | 'mark-alive'
   /** Another process claims its name. */
@@ -61,18 +63,20 @@ export function updateVerdict(
 
 // The paper's precedence (Das, Gupta and Motivala 2002, section 4.2). Alive needs a newer incarnation;
 // suspect overrides alive at the same incarnation; confirm overrides both at any incarnation and deletes the
-// member. Where the paper is silent: an alive for a deleted member is a join, and other updates about it are
-// ignored. A member accused at an incarnation it has not reached, which only an earlier process can have
-// used, skips past it. A confirm cannot be refuted, but the member takes a newer incarnation and is
-// readmitted.
+// member.
+//
+// The paper does not say how a deleted member returns. Here a node remembers the confirm's incarnation, and
+// only a newer alive readmits the member. Confirms that are older than that alive are then ignored (see
+// apply-update.ts). Otherwise alive and confirm would override each other for ever. A member accused at an
+// incarnation it has not reached, which only an earlier process can have used, skips past it.
 
 const paperPrecedence: PrecedenceTable = {
   alive: {
     unknown: ['add', 'add', 'add', 'add'],
     alive: ['ignore', 'ignore', 'mark-alive', 'ignore'],
     suspect: ['ignore', 'ignore', 'mark-alive', 'ignore'],
-    dead: ['add', 'add', 'add', 'add'],
-    left: ['add', 'add', 'add', 'add'],
+    dead: ['ignore', 'ignore', 'readmit', 'ignore'],
+    left: ['ignore', 'ignore', 'readmit', 'ignore'],
     self: ['ignore', 'ignore', 'ignore', 'ignore'],
     leaving: ['ignore', 'ignore', 'ignore', 'ignore'],
     gone: ['ignore', 'ignore', 'ignore', 'ignore'],

@@ -5,8 +5,9 @@ import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/members/belief.
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { durationTicks, tickIn } from '../../core/time/clock.ts'
 import { applyUpdate } from './apply-update.ts'
+import { dequeue } from './broadcast-queue.ts'
 import { at, put } from './by-member.ts'
-import { isAliveOrSuspect, pickRandomMembers } from './member-list.ts'
+import { isAliveOrSuspect, pickRandomMembers, removeMember } from './member-list.ts'
 import {
   ANYWHERE,
   byStream,
@@ -25,15 +26,16 @@ import { accusationUpdate } from './update.ts'
 
 /**
  * Contacts a seed that the member has never listed, so that groups formed around different seeds merge. In
- * the paper's dialect an isolated member contacts any seed; memberlist never rejoins by itself.
+ * the paper's dialect a forgotten seed counts too; memberlist never rejoins by itself.
  */
 export function joinSeed(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
-  const { seeds } = env
+  const isPaper = settings.dialect === 'paper'
   const unknownSeeds: number[] = []
-  for (const seed of seeds) if (!hasSeen(state, seed, env)) unknownSeeds.push(seed)
-  const rejoins = settings.dialect === 'paper' && isAlone(state, env)
-  const candidates = unknownSeeds.length > 0 ? unknownSeeds : rejoins ? seeds : unknownSeeds
-  const [seed] = candidates.length > 0 ? pickSome(candidates, 1, env.rng('seed')) : candidates
+  for (const seed of env.seeds) {
+    const isUnknown = isPaper ? at(state.statuses, seed) === NOT_LISTED : !hasSeen(state, seed, env)
+    if (isUnknown) unknownSeeds.push(seed)
+  }
+  const [seed] = unknownSeeds.length > 0 ? pickSome(unknownSeeds, 1, env.rng('seed')) : unknownSeeds
   return seed === undefined ? NO_MESSAGES : [pushPullRequest(state, seed, ANYWHERE, settings, env)]
 }
 
@@ -43,6 +45,20 @@ function isAlone({ order, statuses }: SwimState, { self }: Env): boolean {
     if (member !== self && isAliveOrSuspect(at(statuses, member))) return false
   }
   return true
+}
+
+/**
+ * In the paper's dialect, a node that has deleted all others forgets them and its confirms. It was probably cut off
+ * itself, so the others have no reason to take the newer incarnations that would readmit them.
+ */
+export function forgetDeletedIfAlone(state: SwimState, { dialect }: SwimSettings, env: Env): void {
+  if (dialect !== 'paper' || !isAlone(state, env)) return
+  for (let member = 0; member < env.nodes; member++) {
+    if (member === env.self || at(state.statuses, member) === NOT_LISTED) continue
+    removeMember(state, member, env)
+    put(state.readmissions, member, 0)
+    dequeue(state.queue, member)
+  }
 }
 
 /** Starts a push-pull with a random live member. */

@@ -98,6 +98,8 @@ export interface SwimState extends NodeState {
   isLeaving: boolean
   /** 1 for a member that left, by itself or by force-leave (Serf only). */
   readonly leaveIntents: ByMember
+  /** The incarnation at which each deleted member was last readmitted, or 0 (the paper's dialect only). */
+  readonly readmissions: ByMember
   /** Which node holds which name; null while there is no conflict. */
   nameConflicts: NameConflicts | null
   /** The member's pending name-conflict query (Serf only). */
@@ -110,7 +112,7 @@ export interface SwimState extends NodeState {
 export type SwimLists = Pick<
   SwimState,
   | ('statuses' | 'incarnations' | 'changedTicks' | 'addresses' | 'metas' | 'stamps' | 'beliefs')
-  | ('notes' | 'order' | 'leaveIntents' | 'suspicions')
+  | ('notes' | 'order' | 'leaveIntents' | 'readmissions' | 'suspicions')
 >
 
 /** The state without its per-member lists. */
@@ -149,6 +151,7 @@ export function plainLists({ nodes }: Pick<Env, 'nodes'>) {
     stamps: new Float64Array(nodes).fill(ABSENT),
     beliefs: new Uint8Array(nodes).fill(UNKNOWN),
     leaveIntents: new Uint8Array(nodes),
+    readmissions: new Float64Array(nodes),
     notes,
     order,
     suspicions: new Map<number, Suspicion>(),

@@ -5,6 +5,8 @@
 export const SWIM = `let memberList = perMember(ABSENT) // Incarnation numbers.
 let beliefs = perMember(UNKNOWN)
 let members = [self]
+let deletedAt = perMember(ABSENT) // The confirm's incarnation.
+let readmittedAt = perMember(0) // Older confirms are ignored.
 let probe = null // The probe that is waiting for an ack.
 let isProbeDue = false
 let pingCount = 0
@@ -19,6 +21,7 @@ function start() {
 }
 
 function onRound() {
+  if (members.length === 1) forgetDeleted()
   checkTimeouts()
   isProbeDue = true
   joinThroughSeed()
@@ -47,7 +50,7 @@ function startProbe(target) {
     indirectAt: after(probeTimeoutMs),
     endAt: after(roundMs),
   }
-  sendWithUpdates(target, 'ping', probe.ping, target)
+  sendWithUpdates(target, 'ping', probe.ping, target, [])
 }
 
 function checkTimeouts() { // An expired suspicion means dead.
@@ -65,7 +68,7 @@ function probeIndirectly() { // No ack yet: ask others to ping.
   probe.indirectAt = Infinity
   const candidates = peersExcept(probe.target)
   for (const helper of pick(candidates, indirectChecks, 'helpers')) {
-    sendWithUpdates(helper, 'ping-req', probe.ping, probe.target)
+    sendWithUpdates(helper, 'ping-req', probe.ping, probe.target, [])
   }
 }
 
@@ -97,7 +100,11 @@ function onMessage(from, kind, body) { // Any kind has updates.
 
 function receivePing(from, body) {
   if (!members.includes(from)) applyUpdate(from, LIVE, body.incarnation)
-  sendWithUpdates(from, 'ack', body.ping, from)
+  const first = []
+  if (!members.includes(from)) { // Tell it, so that it can refute.
+    first.push(createUpdate(from, DEAD, deletedAt[from]))
+  }
+  sendWithUpdates(from, 'ack', body.ping, from, first)
 }
 
 function receivePingReq(from, body) { // Ping for another node.
@@ -108,7 +115,7 @@ function receivePingReq(from, body) { // Ping for another node.
     originPing: body.ping,
     endAt: after(roundMs),
   })
-  sendWithUpdates(body.target, 'ping', pingCount, body.target)
+  sendWithUpdates(body.target, 'ping', pingCount, body.target, [])
 }
 
 function receiveAck(ping) { // End the probe, or relay the ack.
@@ -116,7 +123,8 @@ function receiveAck(ping) { // End the probe, or relay the ack.
   for (const relay of relays) {
     if (relay.ping !== ping || tick() > relay.endAt) continue
     relay.endAt = 0
-    sendWithUpdates(relay.origin, 'ack', relay.originPing, relay.origin)
+    const origin = relay.origin
+    sendWithUpdates(origin, 'ack', relay.originPing, origin, [])
   }
 }
 
@@ -126,20 +134,23 @@ function applyUpdate(id, belief, incarnation) {
     return
   }
   if (!overrides(id, belief, incarnation)) return
-  if (members.includes(id)) {
-    setBelief(id, belief, max(incarnation, memberList[id]))
-  } else {
-    addMember(id)
-    setBelief(id, belief, incarnation)
-  }
+  if (!members.includes(id)) addMember(id, incarnation)
+  setBelief(id, belief, incarnation)
   removeFrom(suspects, id)
   if (belief === SUSPECT) startSuspicion(id)
-  if (belief === DEAD || belief === REMOVED) removeFrom(members, id)
+  if (belief === DEAD || belief === REMOVED) {
+    removeFrom(members, id)
+    deletedAt[id] = incarnation
+  }
 }
 
 function overrides(id, belief, incarnation) { // Is it newer?
-  if (!members.includes(id)) return belief === LIVE
-  if (belief === DEAD || belief === REMOVED) return true
+  if (!members.includes(id)) {
+    return belief === LIVE && incarnation > deletedAt[id]
+  }
+  if (belief === DEAD || belief === REMOVED) {
+    return incarnation >= readmittedAt[id]
+  }
   if (incarnation > memberList[id]) return true
   const isNewSuspicion = belief === SUSPECT && beliefs[id] !== SUSPECT
   return isNewSuspicion && incarnation === memberList[id]
@@ -186,16 +197,20 @@ function beliefIn(update) {
 }
 
 function enqueue(latest) { // Keep one update per member.
-  const updates = [latest]
-  for (const update of updateQueue) {
-    if (update.member !== latest.member) updates.push(update)
-  }
-  updateQueue = updates
+  dequeue(latest.member)
+  updateQueue.splice(0, 0, latest)
 }
 
-function sendWithUpdates(to, kind, ping, target) {
+function dequeue(id) {
+  const others = []
+  for (const update of updateQueue) {
+    if (update.member !== id) others.push(update)
+  }
+  updateQueue = others
+}
+
+function sendWithUpdates(to, kind, ping, target, updates) {
   const limit = updatesPerMessage === 0 ? 70 : updatesPerMessage
-  const updates = []
   for (const update of sorted(updateQueue, 'told')) {
     if (updates.length === limit) break
     update.told += 1
@@ -232,7 +247,8 @@ function createBody(ping, target, updates) {
   }
 }
 
-function addMember(id) {
+function addMember(id, incarnation) {
+  if (deletedAt[id] !== ABSENT) readmittedAt[id] = incarnation
   const position = random(members.length + 1, 'place of ' + id)
   members.splice(position, 0, id)
 }
@@ -254,13 +270,23 @@ function logClusterSize() {
 }
 
 function joinThroughSeed() {
-  let candidates = []
+  const unknownSeeds = []
   for (const id of seeds) {
-    if (beliefs[id] === UNKNOWN) candidates.push(id)
+    const isKnown = members.includes(id) || deletedAt[id] !== ABSENT
+    if (!isKnown) unknownSeeds.push(id)
   }
-  const isAlone = members.length === 1
-  if (candidates.length === 0 && isAlone) candidates = seeds
-  for (const id of pick(candidates, 1, 'seed')) onJoin(id)
+  for (const id of pick(unknownSeeds, 1, 'seed')) onJoin(id)
+}
+
+function forgetDeleted() { // A node that lost everyone starts afresh.
+  for (const id of range(nodes)) {
+    if (deletedAt[id] === ABSENT) continue
+    beliefs[id] = REMOVED
+    memberList[id] = ABSENT
+    deletedAt[id] = ABSENT
+    readmittedAt[id] = 0
+    dequeue(id)
+  }
 }
 
 function onJoin(id) {
@@ -272,7 +298,7 @@ function onLeave() {
   enqueue(createUpdate(self, REMOVED, memberList[self]))
   const count = retransmitMult * logClusterSize()
   for (const id of pick(members, count, 'gossip')) {
-    if (updateQueue.length > 0) sendWithUpdates(id, 'gossip', 0, id)
+    if (updateQueue.length > 0) sendWithUpdates(id, 'gossip', 0, id, [])
   }
 }
 

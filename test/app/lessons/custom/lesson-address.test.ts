@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import { answersName } from '../../../../src/app/lessons/course/answered.ts'
+import { customLessonFragment, readCustomLesson } from '../../../../src/app/lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../../../src/app/lessons/custom/lesson-address.ts'
+import { RULES_EDITION } from '../../../../src/sim/core/records/digest.ts'
+import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { contentOf } from '../../../support/files.ts'
 
 const stop = (action = {}, scenario = {}, asked: unknown = '21 s') => ({
@@ -37,4 +40,18 @@ test.each([
   ],
 ])('a lesson file with %s keeps the name of its stored answers', (_, file, name) => {
   expect(answersName('own', lessonFileFragment(contentOf(file)))).toBe(name)
+})
+
+test('a playlist keeps the name of its stored answers when a later edition writes its link again', () => {
+  const nameUnder = (rules: number) => answersName('own', customLessonFragment({ rules, ...lesson(stop()) }))
+  expect(nameUnder(RULES_EDITION)).toBe(nameUnder(7))
+  expect(nameUnder(6), 'its preset has other times').not.toBe(nameUnder(7))
+})
+
+test('a lesson of an earlier edition warns if a corrected rule may change its answers', () => {
+  const actions = [{ at: 200, kind: 'freeze', node: 3, forTicks: 240 }]
+  const file = lesson({ scenario: { protocol: 'swim', actions }, asked: 200 })
+  const codesUnder = (rules: number) =>
+    readCustomLesson({ rules, ...file }, LOCAL_REGISTRY).value.warnings.map(({ code }) => code)
+  expect([codesUnder(7), codesUnder(RULES_EDITION)]).toEqual([['corrected-rules'], []])
 })

@@ -61,14 +61,37 @@ test.each([
   },
 )
 
-test('in the paper a confirm at an old incarnation is rebroadcast at the stored one, and any other unchanged', () => {
+test('in the paper a confirm at any incarnation deletes the member, and is remembered and passed on unchanged', () => {
   const { state, hears } = hearer({})
   for (const member of [1, 2, 3]) {
     hears(aliveUpdate(member, 2, 0, 0))
     hears(accusationUpdate('dead', member, member, 4))
   }
-  expect(state.queue.updates.map(({ incarnation }) => incarnation)).toEqual([2, 2, 3])
+  expect(state.queue.updates.map(({ incarnation }) => incarnation)).toEqual([1, 2, 3])
+  expect([...state.incarnations.subarray(1, 4)]).toEqual([1, 2, 3])
+  expect(state.order).toEqual([0])
 })
+
+test.each([
+  ['declared dead', 4],
+  ['left', 1],
+])(
+  'in the paper a member that %s returns only with a newer alive, which outranks older confirms',
+  (_, from) => {
+    const { state, hears } = hearer({})
+    const isListedAfter = (update: Update): boolean => {
+      hears(update)
+      return state.order.includes(1)
+    }
+    hears(aliveUpdate(1, 2, 0, 0))
+    hears(accusationUpdate('dead', 1, 2, from))
+    expect([1, 2, 4].map((at) => isListedAfter(aliveUpdate(1, at, 0, 0)))).toEqual([false, false, true])
+    // A refutation since then does not protect it from a confirm at the incarnation at which it returned.
+    hears(aliveUpdate(1, 5, 0, 0))
+    const confirms = [2, 3, 4].map((at) => accusationUpdate('dead', 1, at, from))
+    expect(confirms.map(isListedAfter)).toEqual([true, true, false])
+  },
+)
 
 test('in the paper a suspicion at a newer incarnation starts without confirmations', () => {
   const { state, hears } = hearer({ acquainted: true, dynamicSuspicion: true })

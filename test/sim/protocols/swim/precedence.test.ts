@@ -14,10 +14,10 @@ const AGES = { older: -1, same: 0, newer: 1 } as const
 
 type Rule = (word: UpdateType, held: HeldState, age: number) => UpdateVerdict
 
-/** Das, Gupta and Motivala 2002, section 4.2. */
+/** Das, Gupta and Motivala 2002, section 4.2, with the playground's rule for a deleted member. */
 const paper: Rule = (word, held, age) => {
   if (word === 'dead') return held === 'alive' || held === 'suspect' ? 'mark-dead' : 'ignore'
-  if (held === 'dead' || held === 'left') return word === 'alive' ? 'add' : 'ignore'
+  if (held === 'dead' || held === 'left') return word === 'alive' && age > 0 ? 'readmit' : 'ignore'
   if (word === 'alive') return age > 0 ? 'mark-alive' : 'ignore'
   // A second suspicion at the same incarnation is only a confirmation.
   if (held === 'suspect') return age > 0 ? 'suspect' : age === 0 ? 'confirm' : 'ignore'

@@ -1,12 +1,28 @@
 import { expect, test } from 'vitest'
-import { joinSeed } from '../../../../src/sim/protocols/swim/push-pull.ts'
-import { STATUS_DEAD } from '../../../../src/sim/protocols/swim/state.ts'
+import { LIVE, REMOVED, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
+import { applyUpdate } from '../../../../src/sim/protocols/swim/apply-update.ts'
+import { forgetDeletedIfAlone, joinSeed } from '../../../../src/sim/protocols/swim/push-pull.ts'
+import { accusationUpdate, aliveUpdate } from '../../../../src/sim/protocols/swim/update.ts'
 import { knows, memberOf } from '../../../support/member.ts'
 
-test('in the paper an isolated member contacts a seed, preferring an unknown one', () => {
+test('in the paper a node that has deleted all others forgets them and its confirms, and joins again', () => {
   const member = memberOf({ nodes: 4 })
-  for (const other of [1, 2]) knows(member, other, 0, STATUS_DEAD)
-  const called = (...seeds: number[]) =>
-    joinSeed(member.state, member.settings, { ...member.env, seeds })[0]?.to
-  expect([called(1), called(1, 2, 3), called(3, 2, 1)]).toEqual([1, 3, 3])
+  const { state, settings, env } = member
+  const hears = (update) => applyUpdate(state, update, settings, env)
+  const called = (...seeds: number[]) => {
+    forgetDeletedIfAlone(state, settings, env)
+    return joinSeed(state, settings, { ...env, seeds })[0]?.to
+  }
+  for (const other of [1, 2]) knows(member, other, 0)
+  hears(accusationUpdate('dead', 1, 0, 0))
+  expect(called(1), 'a deleted seed, while another member is left').toBeUndefined()
+
+  hears(accusationUpdate('dead', 2, 0, 0))
+  expect(called(1)).toBe(1)
+  expect([...state.beliefs]).toEqual([LIVE, REMOVED, REMOVED, UNKNOWN])
+  expect(state.queue.updates).toEqual([])
+
+  hears(aliveUpdate(1, 0, 0, 0))
+  expect(state.beliefs[1], 'at the incarnation of its confirm').toBe(LIVE)
+  expect([called(1), called(1, 2)], 'until it has met every seed again').toEqual([undefined, 2])
 })
