@@ -19,15 +19,18 @@ export function changesFromOpening(
 ): (scenario: Scenario) => Parameter[] {
   const declaration = registry.protocols.find(({ name }) => name === protocol)
   if (!declaration) return () => []
-  const opening = withoutDefaults(initialScenarioOf(protocol, registry), registry) as Scenario
-  // These open with other values at other sizes, so they are always stated.
-  const bySize = declaration.paramsForSize?.(opening.nodes) ?? {}
-  return ({ params }) =>
-    parametersOf(declaration).filter((parameter) => {
+  const initial = initialScenarioOf(protocol, registry)
+  const opening = withoutDefaults(initial, registry) as Scenario
+  return ({ nodes, params }) => {
+    const bySize = declaration.paramsForSize?.(nodes, initial.params) ?? {}
+    return parametersOf(declaration).filter((parameter) => {
       const { name, applies } = parameter
       if (applies?.(params) === false) return false
-      return name in bySize || params[name] !== (opening.params[name] ?? defaultOf(parameter, params))
+      const isOther = params[name] !== (opening.params[name] ?? defaultOf(parameter, params))
+      // A value that depends on the size is left out only where it is the timeout that the page opens.
+      return name in bySize ? name !== 'tFailMs' || params[name] !== bySize[name] : isOther
     })
+  }
 }
 
 /** States a parameter with the label and the unit of its field. */

@@ -32,12 +32,15 @@ test('the settings state the memory, offer a longer timeout and refuse what cann
   await form.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
   await expect(form.getByRole('checkbox', { name: /^Start with all nodes knowing/ })).toBeChecked()
   await form.getByRole('combobox', { name: 'Protocol' }).selectOption('timestamps')
-  await expect(form.getByRole('checkbox', { name: /^Raise the timeout from 20 to 30 rounds/ })).toBeChecked()
+  const timeout = form.getByLabel('Timeout (T_fail)', { exact: true })
+  await expect(timeout).toHaveValue('8')
+  await timeout.fill('5')
+  await form.getByRole('checkbox', { name: /^Raise the timeout from 20 to 32 rounds/ }).check()
   await start.click()
   await expect(form).toBeHidden(SLOW)
   expect(sharedIn(await call(page, 'link')).scenario).toMatchObject({
     nodes: 1024,
-    params: { tFailMs: 7500 },
+    params: { tFailMs: 8000 },
   })
 
   await page.keyboard.press(']')

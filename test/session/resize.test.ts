@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { addNode } from '../../src/app/playground/commands.ts'
 import { withSetting } from '../../src/app/playground/controls/changes.ts'
+import { ORIGINAL_SYSTEM } from '../../src/session/original-system.ts'
 import { defaultScenario } from '../../src/session/session.ts'
 import { UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
@@ -33,6 +34,66 @@ test.each([{ params: { tFailMs: 2000 } }, { protocol: 'swim' }])(
     expect(scenario().params).toEqual(before)
   },
 )
+
+/** The visitor's opening, and the timeouts that it has after each of these sizes. */
+function visit() {
+  const { run, scenario } = open(defaultScenario(WORKER_REGISTRY, 5))
+  const timeoutsAt = async (...sizes: number[]) => {
+    const timeouts = []
+    for (const nodes of sizes) {
+      await run.resize(nodes)
+      timeouts.push(scenario().params.tFailMs)
+    }
+    return timeouts
+  }
+  const set = (name, value) => run.rerun((base) => withSetting(base, name, value, run.registry))
+  return { run, scenario, timeoutsAt, set }
+}
+
+test.each([
+  ['timestamps', [2000, 3000, 4500, 2000]],
+  ['heartbeats', [5000, 6000, 7500, 4500]],
+])('the timeout of %s follows the size, there and back', async (protocol, expected) => {
+  const { run, scenario, timeoutsAt } = visit()
+  await pickProtocol(run, protocol)
+  const first = scenario().params
+  expect(await timeoutsAt(12, 64, 300, 5)).toEqual(expected)
+  expect(scenario().params).toEqual(first)
+})
+
+test.each([1000, 3000, 5000])('a timeout of %i ms that the user set stays at every size', async (ms) => {
+  const { timeoutsAt, set } = visit()
+  await set('tFailMs', ms)
+  expect(await timeoutsAt(64, 12, 300, 5)).toEqual([ms, ms, ms, ms])
+})
+
+test('the timeout that suits 12 nodes is the user’s if it was set for 64', async () => {
+  const { timeoutsAt, set } = visit()
+  await timeoutsAt(64)
+  await set('tFailMs', 2000)
+  expect(await timeoutsAt(12, 64)).toEqual([2000, 2000])
+})
+
+test('the timeout goes on following after another setting has changed, and suits that too', async () => {
+  const { timeoutsAt, set } = visit()
+  await set('exchange', 'push')
+  expect(await timeoutsAt(64, 5)).toEqual([6000, 2000])
+})
+
+test('adding nodes does not make the timeout the user’s', async () => {
+  const { run, timeoutsAt } = visit()
+  await timeoutsAt(16)
+  addNode(run)
+  expect(await timeoutsAt(64)).toEqual([3000])
+})
+
+test('where the original system gives way to gossip, it gets the timeout for that', async () => {
+  const { run, scenario } = open({ ...ORIGINAL_SYSTEM, nodes: 5 })
+  await run.resize(12)
+  expect(scenario().params).toMatchObject(ORIGINAL_SYSTEM.params)
+  await run.resize(64)
+  expect(scenario().params).toMatchObject({ spread: 'gossip', tFailMs: 6000 })
+})
 
 test('a timeout that the user set for a large cluster stays at a small size', async () => {
   const { run, scenario } = open({ params: { tFailMs: 2000 } })
@@ -106,7 +167,7 @@ test('controls count from the new size at once', async () => {
   }
   for (let clicks = 0; clicks < 3; clicks++) addNode(run)
   await resizing
-  expect(scenario()).toMatchObject({ nodes: 67, params: { tFailMs: 3000 } })
+  expect(scenario()).toMatchObject({ nodes: 67, params: { tFailMs: 4000 } })
 })
 
 test('the earlier settings also return after Undo and Redo', async () => {

@@ -1,11 +1,18 @@
 /** What another protocol or size opens: a cluster without faults, with that protocol's settings. */
 
+import { absentNodes } from '../../sim/core/actions/schedule.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
-import { type Action, checkSupported, type Registry, type Scenario } from '../../sim/core/scenario.ts'
+import {
+  type Action,
+  checkSupported,
+  type Registry,
+  readScenario,
+  type Scenario,
+} from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { isOriginalSystem } from '../original-system.ts'
-import { scaleUp } from '../samples/scale-up.ts'
+import { isOriginalSystem, ORIGINAL_SYSTEM } from '../original-system.ts'
+import { withoutJoins } from '../samples/scale-up.ts'
 import { runsOriginalRule } from '../script/original-rule.ts'
 import { spreadsRumour } from '../topic/followed.ts'
 
@@ -33,9 +40,12 @@ export function rememberSettings(
   left: Scenario,
   registry: Registry,
 ): ProtocolSettings {
-  const { protocol, nodes, params } = left
+  const { protocol, params } = left
+  // Adding a node changes no setting, so they are still those for the size at which the cluster started.
+  const nodes = left.nodes - absentNodes(left.actions, registry.faults).size
   const stored = record[protocol]
-  const isUnchanged = stored && recordKey(withSettings(left, stored, registry).params) === recordKey(params)
+  const isUnchanged =
+    stored && recordKey(withSettings({ ...left, nodes }, stored, registry).params) === recordKey(params)
   return isUnchanged || isOriginalSystem(left) ? record : { ...record, [protocol]: { nodes, params } }
 }
 
@@ -59,22 +69,46 @@ export function settingsFor(
 export function withSettings(cluster: Scenario, settings: Settings, registry: Registry): Scenario {
   const unchanged = { ...cluster, params: settings.params, actions: [] }
   if (cluster.nodes === settings.nodes) return unchanged
-  const sized = {
-    ...unchanged,
-    params: { ...settings.params, ...resizedParams(cluster, settings, registry) },
-  }
-  const size = checkSupported(sized, registry)
+  const size = checkSupported(unchanged, registry)
   const isTooLargeForRelay = !size.ok && size.error.code === 'too-large-for-relay'
-  const runnable = isTooLargeForRelay ? { ...sized, params: { ...sized.params, spread: 'gossip' } } : sized
-  return cluster.nodes > registry.maximumNodes ? scaleUp(runnable) : runnable
+  const params = {
+    ...settings.params,
+    ...resizedParams(cluster, settings, registry),
+    ...(isTooLargeForRelay && { spread: 'gossip' }),
+  }
+  const sized = { ...unchanged, params }
+  return cluster.nodes > registry.maximumNodes ? withoutJoins(sized) : sized
 }
 
-/** Returns the values that suit the cluster's size; none if the user has chosen their own. */
-function resizedParams(cluster: Scenario, { nodes, params }: Settings, registry: Registry): Params {
+/** Returns the values to change so that the settings suit the cluster's size; none if the user has chosen their own. */
+export function resizedParams(cluster: Scenario, settings: Settings, registry: Registry): Params {
+  const { params } = settings
   const { paramsForSize } = scenarioDeclaration(cluster, registry)
-  if (!paramsForSize) return {}
-  const isSuited = Object.entries(paramsForSize(nodes)).every(([name, value]) => params[name] === value)
-  return isSuited ? paramsForSize(cluster.nodes) : {}
+  const before = { ...cluster, ...settings }
+  // The original system keeps the article's timeout for as long as it can relay.
+  const isOriginal = isOriginalSystem(before) && checkSupported({ ...cluster, params }, registry).ok
+  if (!paramsForSize || isOriginal || isChosenByUser(before, registry)) return {}
+  const resized = paramsForSize(cluster.nodes, params)
+  if (resized.tFailMs === undefined) return resized
+  // T_cleanup keeps its proportion, since it may not be the shorter one.
+  const tCleanupMs = Math.round(
+    (Number(params.tCleanupMs) * Number(resized.tFailMs)) / Number(params.tFailMs),
+  )
+  return { ...resized, tCleanupMs }
+}
+
+/**
+ * Whether the values that depend on the size are none that the page gives to a cluster of this size: neither with its
+ * other settings, nor with those of the menu, which the user may have changed since.
+ */
+function isChosenByUser(scenario: Scenario, registry: Registry): boolean {
+  const { protocol, nodes, params } = scenario
+  if (isOriginalSystem(scenario)) return params.tFailMs !== ORIGINAL_SYSTEM.params.tFailMs
+  const { paramsForSize, demonstrated } = scenarioDeclaration(scenario, registry)
+  const inMenu = readScenario({ protocol, params: demonstrated }, registry)
+  return ![params, inMenu.ok ? inMenu.value.params : params].some((others) =>
+    Object.entries(paramsForSize?.(nodes, others) ?? {}).every(([name, value]) => params[name] === value),
+  )
 }
 
 /** The first position that is worth watching: usually where the nodes know each other. */

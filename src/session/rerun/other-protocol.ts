@@ -69,7 +69,7 @@ export function paramsForProtocol(base: Scenario, protocol: string, registry: Re
   const chosen = (withoutDefaults(base, registry) as Scenario).params
   const params = {
     ...demonstrated,
-    ...paramsForSize?.(base.nodes),
+    ...paramsForSize?.(base.nodes, { ...defaults, ...demonstrated, roundMs }),
     ...(isScaled && { [main.name]: Math.round((valueIn(defaults, main) * roundMs) / defaults.roundMs) }),
     ...sharedParams(settingsOf(base, registry), protocol, registry),
     ...pickParams(chosen, Object.keys(pickParams(defaults, NETWORK))),

@@ -20,11 +20,16 @@ export function withTimeoutRounds(scenario: Scenario, rounds: number): Scenario 
   }
 }
 
+/** Starts SWIM with all members known. Otherwise the joins of thousands would be its only updates for a long time. */
+export function withoutJoins(scenario: Scenario): Scenario {
+  const { params } = scenario
+  return params.acquainted === false ? { ...scenario, params: { ...params, acquainted: true } } : scenario
+}
+
 /** Returns the scenario with the settings that suit a large cluster; the same object if it has them. */
 export function scaleUp(scenario: Scenario): Scenario {
-  const { params } = scenario
-  // Otherwise the joins of thousands of nodes would be SWIM's only updates for a long time.
-  if (params.acquainted === false) return { ...scenario, params: { ...params, acquainted: true } }
   const safe = safeTimeoutRounds(scenario)
-  return (timeoutRoundsOf(scenario) ?? safe) < safe ? withTimeoutRounds(scenario, safe) : scenario
+  return (timeoutRoundsOf(scenario) ?? safe) < safe
+    ? withTimeoutRounds(scenario, safe)
+    : withoutJoins(scenario)
 }

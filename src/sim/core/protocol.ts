@@ -83,10 +83,10 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   names?(params: SettingsOf<Parameters>): boolean
   /** The parameter that matters most, with a range that suits a cluster of this size. */
   mainParameter?(params: SettingsOf<Parameters>, nodes: number): MainParameter
-  /** Values to start with beside the picture, where the defaults would hide what the main parameter does. */
+  /** Values to start with beside the picture, where the defaults would hide or delay what the main parameter does. */
   readonly demonstrated?: Params
   /** Values to start with that depend on the cluster's size. They follow it until the user changes one. */
-  paramsForSize?(nodes: number): Params
+  paramsForSize?(nodes: number, params: SettingsOf<Parameters>): Params
   /** Its fixed values for what other protocols have as parameters. */
   readonly fixed?: Params
   /** Named sets of parameter values. */

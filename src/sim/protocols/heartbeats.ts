@@ -25,7 +25,7 @@ import { MEMBER_LIST } from '../core/members/holding.ts'
 import { gossipCandidates } from '../core/network/candidates.ts'
 import { checkTimeoutAssumption } from '../core/network/latency.ts'
 import { type SettingsOf, TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
-import { gossipTimeout } from '../core/parameters/main-parameter.ts'
+import { gossipTimeout, timeoutForSize } from '../core/parameters/main-parameter.ts'
 import { number, onOrOff, type Params, valueIn } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
@@ -68,6 +68,7 @@ export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'heartbeats',
   parameters: PARAMETERS,
   mainParameter: gossipTimeout,
+  paramsForSize: timeoutForSize,
   holds: MEMBER_LIST,
   stamp: 'heartbeat',
   atScale: { maxNodes: 4096, lists: 'full' },

@@ -29,7 +29,7 @@ import { gossipCandidates } from '../core/network/candidates.ts'
 import { checkTimeoutAssumption } from '../core/network/latency.ts'
 import { neighboursOf } from '../core/network/topology.ts'
 import { type SettingsOf, TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
-import { gossipTimeout } from '../core/parameters/main-parameter.ts'
+import { gossipTimeout, timeoutForSize } from '../core/parameters/main-parameter.ts'
 import { choice, number, onOrOff, valueIn } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
@@ -97,6 +97,9 @@ export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
     // The original system relays, and needs room above its 5 s, which are 20 rounds.
     return params.spread === 'relay' ? { ...range, maximum: Math.max(range.maximum, 40 * range.step) } : range
   },
+  // Push alone needs more than twice the timeout.
+  demonstrated: { exchange: 'push-pull' },
+  paramsForSize: timeoutForSize,
   holds: MEMBER_LIST,
   stamp: 'timestamp',
   atScale: { maxNodes: 10_000, lists: 'ranked' },

@@ -216,16 +216,17 @@ const FANOUT = { name: 'fanout', values: [1, 2] }
 const PUSH_PULL = { params: { exchange: 'push-pull', tFailMs: 2000 } }
 
 test.each([
-  ['hundreds of nodes', {}, 6000],
+  ['hundreds of nodes', {}, 7000],
   ['push-pull', { scenario: PUSH_PULL }, 4000],
-  ['the largest line', { across: FANOUT, lines: SPREAD.across }, 6000],
-  ['slow rounds', { across: { name: 'roundMs', values: [250, 1000] } }, 12_000],
+  ['the largest line', { across: FANOUT, lines: SPREAD.across }, 7000],
+  ['slow rounds', { across: { name: 'roundMs', values: [250, 1000] } }, 20_000],
   [
     'the slower exchange',
     { scenario: PUSH_PULL, across: FANOUT, lines: { name: 'exchange', values: ['push-pull', 'push'] } },
-    3000,
+    5000,
   ],
-  ['a small cluster', { across: { name: 'nodes', values: [4] } }, null],
+  ['a small cluster', { scenario: PUSH_PULL, across: { name: 'nodes', values: [4] } }, null],
+  ['a small cluster that only pushes', { across: { name: 'nodes', values: [4] } }, 4000],
   ['another measure', { measure: 'calm' }, null],
   ['timeouts that vary', { lines: { name: 'tFailMs', values: [1000, 3000] } }, null],
   ['protocols with their own', { lines: { name: 'protocol', values: ['timestamps', 'heartbeats'] } }, null],

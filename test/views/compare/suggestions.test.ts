@@ -97,11 +97,11 @@ function compareProtocols(raw: object, value: string) {
 }
 
 test.each([
-  [{ protocol: 'swim', params: { roundMs: 250 } }, 'timestamps'],
-  [{ params: { latencyMinTicks: 1, latencyMaxTicks: 1 } }, 'swim'],
-  [{ protocol: 'peer-sampling' }, 'heartbeats'],
-])('%j keeps its latency in a comparison with %s', (raw, protocol) => {
-  expect(compareProtocols(raw, protocol)).toEqual({ named: ['protocol'], latency: null })
+  [{ protocol: 'swim', params: { roundMs: 250 } }, 'timestamps', ['exchange', 'tFailMs']],
+  [{ params: { latencyMinTicks: 1, latencyMaxTicks: 1 } }, 'swim', []],
+  [{ protocol: 'peer-sampling' }, 'heartbeats', ['tFailMs']],
+])('%j keeps its latency in a comparison with %s', (raw, protocol, own) => {
+  expect(compareProtocols(raw, protocol)).toEqual({ named: ['protocol', ...own], latency: null })
 })
 
 test('peer sampling keeps the latency, and names the views that it gets', () => {

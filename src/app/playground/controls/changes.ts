@@ -2,8 +2,10 @@
 
 import { ORIGINAL_ENTRY, ORIGINAL_SYSTEM, withLinkedChanges } from '../../../session/original-system.ts'
 import { paramsForProtocol } from '../../../session/rerun/other-protocol.ts'
+import { withTimeoutRounds } from '../../../session/samples/scale-up.ts'
 import { defaultScenario } from '../../../session/session.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
+import { findProtocol } from '../../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { type RawScenario, withValue } from '../../../sim/core/scenario-variation.ts'
 
@@ -31,5 +33,9 @@ export function initialScenarioOf(protocol: string, registry: Registry): Scenari
       : { protocol, params: paramsForProtocol(opening, protocol, registry) }
   const read = readScenario({ ...settings, nodes: opening.nodes }, registry)
   if (!read.ok) throw new Error(`the initial settings of ${protocol} are invalid`)
-  return read.value
+  const { paramsForSize } = findProtocol(read.value, registry)
+  if (protocol === ORIGINAL_ENTRY || !paramsForSize) return read.value
+  const { nodes, params } = read.value
+  const { tFailMs } = paramsForSize(nodes, params)
+  return tFailMs ? withTimeoutRounds(read.value, Number(tFailMs) / params.roundMs) : read.value
 }

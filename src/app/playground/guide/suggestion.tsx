@@ -97,9 +97,7 @@ export function Suggestion({ run: handle }: RunProps) {
 /** Says why a large cluster has a longer timeout, if it has. */
 function explainTimeout(run: Run, t: Messages): string | undefined {
   const { scenario } = run.store.get()
-  const isScaledUp =
-    scenario.nodes > run.registry.maximumNodes && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
-  if (!isScaledUp) return undefined
+  if (timeoutRoundsOf(scenario) !== safeTimeoutRounds(scenario)) return undefined
   const timeout = t.format.exactSeconds(Number(scenario.params.tFailMs))
   return t.suggestions.size.timeout(timeout, stampName(run.protocol, t))
 }

@@ -1,5 +1,6 @@
 /** The settings form's state before it becomes a scenario. Numbers are kept as typed. */
 
+import { resizedParams, type Settings } from '../../../session/commands/new-cluster.ts'
 import { type CarriedActions, carryOverActions } from '../../../sim/core/actions/carry-over.ts'
 import { isSteady, LOSS, steadyLoss, withLoss } from '../../../sim/core/actions/steady-loss.ts'
 import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../../sim/core/parameters/cluster-parameters.ts'
@@ -16,7 +17,14 @@ import {
 } from '../../../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { InputError } from '../../../sim/core/result.ts'
-import { DEFAULT_NODES, DEFAULT_SEED, type Scenario } from '../../../sim/core/scenario.ts'
+import {
+  checkSupported,
+  DEFAULT_NODES,
+  DEFAULT_SEED,
+  type Registry,
+  readScenario,
+  type Scenario,
+} from '../../../sim/core/scenario.ts'
 import type { TimeBase } from '../../../sim/core/time/clock.ts'
 import {
   type Code,
@@ -71,6 +79,17 @@ export function settingsDraftOf(scenario: Scenario): SettingsDraft {
   }
   const loss = String(steadyLoss(scenario))
   return { protocol, code, nodes: String(nodes), seed: String(seed), loss, own }
+}
+
+/** Adapts a draft to its number of nodes, as the size buttons do. `chosen` are its settings at an earlier size. */
+export function withNodes(draft: SettingsDraft, chosen: Settings, registry: Registry): SettingsDraft {
+  const nodes = parseDraftNumber(draft.nodes)
+  const read = readScenario({ protocol: draft.protocol, params: chosen.params }, registry)
+  if (!read.ok || validateDraftValue(nodeCountParameter(registry.maximumNodes), draft.nodes)) return draft
+  const cluster = { ...read.value, nodes }
+  if (!declaredIn(draft)?.paramsForSize || !checkSupported(cluster, registry).ok) return draft
+  const resized = nodes === chosen.nodes ? {} : resizedParams(cluster, chosen, registry)
+  return { ...draft, own: settingsDraftOf({ ...cluster, params: { ...cluster.params, ...resized } }).own }
 }
 
 /** Converts parameter values to their typed form. */

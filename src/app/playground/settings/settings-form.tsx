@@ -4,7 +4,8 @@ import { type FormEvent, useState } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { describeActions } from '../../../model/describe-actions.ts'
 import { useRun } from '../../../model/use-run.ts'
-import { rememberSettings, withSettings } from '../../../session/commands/new-cluster.ts'
+import { rememberSettings, type Settings, withSettings } from '../../../session/commands/new-cluster.ts'
+import { isOriginalSystem } from '../../../session/original-system.ts'
 import { type Device, estimateMegabytes, hasSparseLists, workersOn } from '../../../session/samples/limits.ts'
 import { scaleUp, timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
 import type { RunProps } from '../../../session/session.ts'
@@ -20,10 +21,14 @@ import { usePage } from '../../page.ts'
 import { initialScenarioOf } from '../controls/changes.ts'
 import {
   adaptActions,
+  draftParams,
   draftToScenario,
+  nodeCountParameter,
   parseDraftNumber,
   type SettingsDraft,
   settingsDraftOf,
+  validateDraftValue,
+  withNodes,
 } from './settings-draft.ts'
 import { describeRefusal, SettingsFields } from './settings-fields.tsx'
 import './settings-form.css'
@@ -34,11 +39,18 @@ export function SettingsForm({ run }: RunProps) {
   const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const [draft, setDraft] = useState(() => settingsDraftOf(scenario))
+  const remembered = rememberSettings(run.store.get().protocolSettings, scenario, run.registry)
+  // Each size is derived from these, and not from the size before, so that the digits on the way to it leave no trace.
+  const [chosen, setChosen] = useState<Settings>(
+    (!isOriginalSystem(scenario) && remembered[scenario.protocol]) || scenario,
+  )
   const [refused, setRefused] = useState<InputError | null>(null)
   const [isStarting, setStarting] = useState(false)
   const [choice, setScalesUp] = useState<boolean | null>(null)
 
   const nodes = parseDraftNumber(draft.nodes)
+  const isValid = validateDraftValue(nodeCountParameter(run.loadRegistry.maximumNodes), draft.nodes) === null
+  const validNodes = isValid ? nodes : scenario.nodes
   // Another protocol or size starts without the actions. A comparison keeps them.
   const isSwitch = draft.protocol !== scenario.protocol || nodes !== scenario.nodes
   const continued = isSwitch ? { ...scenario, actions: [] } : scenario
@@ -47,19 +59,22 @@ export function SettingsForm({ run }: RunProps) {
   const compared = readScenario(draftToScenario(draft, scenario), run.registry)
   const canCompare = compared.ok && capabilitiesOf(run).hasTrace && !sameScenario(compared.value, scenario)
   const isLarge = nodes > run.registry.maximumNodes && nodes <= run.loadRegistry.maximumNodes
-  // Settings that the user has already run at this size were meant.
-  const scalesUp = choice ?? (nodes > scenario.nodes || draft.protocol !== scenario.protocol)
+  // A timeout that is still too short was chosen by the user, and so were settings that have run at this size.
+  const hasTimeout = loadable.ok && timeoutRoundsOf(loadable.value) !== null
+  const scalesUp = choice ?? (!hasTimeout && (nodes > scenario.nodes || draft.protocol !== scenario.protocol))
 
   const close = (): void => page.close('settings')
   const change = (part: Partial<SettingsDraft>): void => {
     setRefused(null)
-    setDraft({ ...draft, ...part })
+    const next = { ...draft, ...part }
+    if (part.own) setChosen({ nodes: validNodes, params: draftParams(next) as Settings['params'] })
+    setDraft(part.nodes === undefined ? next : withNodes(next, chosen, run.loadRegistry))
   }
   const valuesOf = (protocol: string): SettingsDraft['own'] => {
-    const { registry, store } = run
+    const { registry } = run
     const initial = initialScenarioOf(protocol, registry)
-    const settings = rememberSettings(store.get().protocolSettings, scenario, registry)[protocol] ?? initial
-    return settingsDraftOf(withSettings({ ...initial, nodes: scenario.nodes }, settings, registry)).own
+    const cluster = { ...initial, nodes: validNodes }
+    return settingsDraftOf(withSettings(cluster, remembered[protocol] ?? initial, registry)).own
   }
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault()

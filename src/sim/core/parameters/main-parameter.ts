@@ -17,11 +17,14 @@ export interface MainParameter {
 /** The parameters that set how long a protocol waits before it treats a member as failed. */
 export const TIMEOUTS = ['tFailMs', 'nodeTimeoutMs', 'suspicionMult', 'threshold']
 
-/**
- * Rounds of timeout per doubling of the cluster. With fewer, an update reaches some node too late. Push-pull
- * spreads faster.
- */
-const ROUNDS_PER_DOUBLING = { both: 2, one: 3 } as const
+/** An update needs longer to reach the last node of a larger cluster, and there are more pairs to be unlucky. */
+const ROUNDS_PER_DOUBLING = 2
+
+/** With push alone, over a third of the nodes get no call in a round, so long silences occur at any size. */
+const ONE_WAY_ROUNDS = 12
+
+/** The timeout of the opening run. A shorter one would leave a small cluster no room for a lost message. */
+const MIN_ROUNDS = 8
 
 /** Returns a gossip timeout, in rounds, that makes false positives rare. */
 export function safeTimeoutRounds({
@@ -31,7 +34,8 @@ export function safeTimeoutRounds({
   readonly nodes: number
   readonly params: Params
 }): number {
-  const perDoubling = ROUNDS_PER_DOUBLING[params.exchange === 'push-pull' ? 'both' : 'one']
+  const oneWay = params.exchange === 'push-pull' ? 0 : ONE_WAY_ROUNDS
+  const inFullGraph = Math.max(MIN_ROUNDS, ROUNDS_PER_DOUBLING * doublings(nodes) + oneWay)
   // What the slowest path adds: two rounds or more a hop, or the wait until a gateway picks the other subnet.
   const further = {
     full: 0,
@@ -41,7 +45,12 @@ export function safeTimeoutRounds({
     'grid-random': doublings(nodes * nodes * nodes * nodes),
     subnets: 5 * nodes,
   }
-  return doublings(nodes) * perDoubling + Math.ceil(further[topologyNameOf(params)])
+  return inFullGraph + Math.ceil(further[topologyNameOf(params)])
+}
+
+/** The T_fail with which the page opens a cluster that gossips. */
+export function timeoutForSize(nodes: number, params: ScenarioParams): Params {
+  return { tFailMs: safeTimeoutRounds({ nodes, params }) * params.roundMs }
 }
 
 /** Returns ⌈log₂ count⌉. */

@@ -139,7 +139,7 @@ test('it keeps its settings at a size that relay allows, and says so when a size
   await run.resize(8)
   expect(shown(run).params).toMatchObject(MANUAL.params)
   await run.resize(25)
-  expect(shown(run).params).toEqual(ORDINARY.params)
+  expect(shown(run).params).toEqual({ ...ORDINARY.params, tFailMs: 2500, tCleanupMs: 5000 })
   expect(run.store.get().error.code).toBe('relay-replaced')
   await pickProtocol(run, ORIGINAL_ENTRY)
   expect(shown(run)).toMatchObject({ ...MANUAL, nodes: 12 })
