@@ -8,7 +8,10 @@ import { measuresFor } from '../../experiments/sweep/measures.ts'
 import { type Axis, CLUSTER } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
+import { defaultScenario } from '../../session/session.ts'
 import { steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
+import { TOPOLOGY } from '../../sim/core/parameters/cluster-parameters.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import {
   checkSupported,
   type Registry,
@@ -119,8 +122,8 @@ export function withCluster(draft: PlanDraft, name: ClusterName, scenario: RawSc
 }
 
 /**
- * Gives a cluster another protocol, with the same round and network where possible, as a comparison does. A protocol
- * of the `original` plan gets its settings back.
+ * Gives a cluster another protocol, with the settings that the playground's menu gives it. Beside another cluster, it
+ * keeps the round and the network, as in a race. A protocol of the `original` plan gets its settings back.
  */
 export function withProtocol(
   draft: PlanDraft,
@@ -134,9 +137,16 @@ export function withProtocol(
   const earlier = clusterNamesOf(original)
     .map((one) => clusterOf(original, one))
     .find((one) => (one.protocol ?? registry.protocols[0]?.name) === protocol)
+  const isAlone = clusterNamesOf(draft).length === 1
   const params = earlier
     ? (earlier.params ?? {})
-    : read.ok && paramsForProtocol(read.value, protocol, registry)
+    : read.ok &&
+      paramsAcross(
+        draft,
+        isAlone ? { ...defaultScenario(registry), nodes: read.value.nodes } : read.value,
+        protocol,
+        registry,
+      )
   const cluster = params ? { ...old, protocol, params } : withValue(old, PROTOCOL, protocol)
   // A cluster that is named after its protocol would otherwise label its line wrongly.
   if (name !== (old.protocol ?? registry.protocols[0]?.name)) return withCluster(draft, name, cluster)
@@ -149,6 +159,20 @@ export function withProtocol(
     .filter(([one]) => one !== protocol)
     .map(([one, scenario]) => (one === name ? [protocol, cluster] : [one, scenario]))
   return { ...draft, ...axes, clusters: Object.fromEntries(clusters) }
+}
+
+/** Returns a protocol's settings beside `base`, with a timeout for the largest size and the slowest topology of the axes. */
+function paramsAcross(draft: PlanDraft, base: Scenario, protocol: string, registry: Registry): Params {
+  const valuesOf = (name: string) => axesOf(draft).find((axis) => axis.name === name)?.values ?? []
+  const sizes = valuesOf('nodes')
+    .map(Number)
+    .filter((nodes) => nodes >= 1)
+  const nodes = sizes.length > 0 ? Math.min(Math.max(...sizes), registry.maximumNodes) : base.nodes
+  const paramsWith = (network: Params): Params =>
+    paramsForProtocol({ ...base, nodes, params: { ...base.params, ...network } }, protocol, registry)
+  const params = paramsWith({})
+  const timeouts = valuesOf(TOPOLOGY.name).flatMap((topology) => paramsWith({ topology }).tFailMs ?? [])
+  return timeouts.length > 0 ? { ...params, tFailMs: Math.max(...timeouts.map(Number)) } : params
 }
 
 /** Replaces an axis with one of another setting, or removes the lines. */

@@ -22,6 +22,7 @@ import {
   openingTickOf,
   type ProtocolSettings,
   rememberSettings,
+  resizedChanges,
   settingsFor,
   withSettings,
 } from './new-cluster.ts'
@@ -175,7 +176,13 @@ async function openCluster(parts: CommandContext, cluster: Scenario, initial = c
   // The comparison run loses its faults too, and its settings belong to the protocol.
   const keepsComparison = cluster === initial && comparison?.changes.length
   viewState.set({
-    twin: keepsComparison ? { ...comparison, ...NO_DIFFERENCE, changes: comparison.changes } : null,
+    twin: keepsComparison
+      ? {
+          ...comparison,
+          ...NO_DIFFERENCE,
+          changes: resizedChanges(comparison.changes, left, scenario.nodes, registry),
+        }
+      : null,
   })
   if (playing) cursor.store.set({ playing })
   await wanted.caughtUp()

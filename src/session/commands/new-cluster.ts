@@ -1,7 +1,7 @@
 /** What another protocol or size opens: a cluster without faults, with that protocol's settings. */
 
 import { absentNodes } from '../../sim/core/actions/schedule.ts'
-import type { Params } from '../../sim/core/parameters/parameter.ts'
+import type { ParameterValue, Params } from '../../sim/core/parameters/parameter.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
 import {
   type Action,
@@ -10,7 +10,9 @@ import {
   readScenario,
   type Scenario,
 } from '../../sim/core/scenario.ts'
+import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { comparisonScenario, NO_DIFFERENCE } from '../comparison/comparison.ts'
 import { isOriginalSystem, ORIGINAL_SYSTEM } from '../original-system.ts'
 import { withoutJoins } from '../samples/scale-up.ts'
 import { runsOriginalRule } from '../script/original-rule.ts'
@@ -97,15 +99,35 @@ export function resizedParams(cluster: Scenario, settings: Settings, registry: R
   return { ...resized, tCleanupMs }
 }
 
+/** Returns a comparison's changes for another size. Another protocol follows the size as it would on its own. */
+export function resizedChanges(
+  changes: readonly Variation[],
+  left: Scenario,
+  nodes: number,
+  registry: Registry,
+): readonly Variation[] {
+  const other = comparisonScenario(left, { ...NO_DIFFERENCE, changes }, registry)
+  if (!other.ok || other.value.protocol === left.protocol) return changes
+  const resized = resizedParams({ ...other.value, nodes }, other.value, registry)
+  // T_cleanup is left to follow T_fail, unless it is listed.
+  const names = Object.keys(resized).filter(
+    (name) => name !== 'tCleanupMs' || changes.some((one) => one.name === name),
+  )
+  return [
+    ...changes.filter(({ name }) => !names.includes(name)),
+    ...names.map((name) => ({ name, value: resized[name] as ParameterValue })),
+  ]
+}
+
 /**
  * Whether the values that depend on the size are none that the page gives to a cluster of this size: neither with its
  * other settings, nor with those of the menu, which the user may have changed since.
  */
-function isChosenByUser(scenario: Scenario, registry: Registry): boolean {
+export function isChosenByUser(scenario: Scenario, registry: Registry): boolean {
   const { protocol, nodes, params } = scenario
   if (isOriginalSystem(scenario)) return params.tFailMs !== ORIGINAL_SYSTEM.params.tFailMs
   const { paramsForSize, demonstrated } = scenarioDeclaration(scenario, registry)
-  const inMenu = readScenario({ protocol, params: demonstrated }, registry)
+  const inMenu = readScenario({ protocol, params: demonstrated ?? {} }, registry)
   return ![params, inMenu.ok ? inMenu.value.params : params].some((others) =>
     Object.entries(paramsForSize?.(nodes, others) ?? {}).every(([name, value]) => params[name] === value),
   )

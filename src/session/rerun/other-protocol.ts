@@ -1,18 +1,17 @@
-/**
- * The settings for comparing another protocol on the same cluster, so that a difference in the figures is the
- * protocol's doing.
- */
+/** The settings with which a protocol opens from the menu, and those with which it races against another. */
 import {
   CLUSTER_PARAMETERS,
   LATENCY_MAX_TICKS,
   LATENCY_MIN_TICKS,
+  ROUND_MS,
   TICKS_PER_ROUND,
   TOPOLOGY,
 } from '../../sim/core/parameters/cluster-parameters.ts'
-import { type Params, valueIn } from '../../sim/core/parameters/parameter.ts'
-import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
+import { findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
-import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { isChosenByUser, type ProtocolSettings, settingsFor, withSettings } from '../commands/new-cluster.ts'
+import { defaultScenario } from '../session.ts'
 
 /** The parameters that together set the latency. */
 export const LATENCY: readonly string[] = [
@@ -29,57 +28,80 @@ function pickParams(params: Params, names: readonly string[]): Params {
   return Object.fromEntries(Object.entries(params).filter(([name]) => names.includes(name)))
 }
 
-/** Returns a scenario's parameters, together with the values that its protocol fixes. */
-function settingsOf(scenario: Scenario, registry: Registry): Params {
-  return { ...scenarioDeclaration(scenario, registry).fixed, ...scenario.params }
-}
-
-/** The parameters that mean the same in every failure detector that has them. */
-const SHARED: readonly string[] = ['tFailMs', 'tCleanupMs', 'fanout', 'exchange', 'maxFutureMs']
-
-/** Returns those of the settings that `protocol` has too, and accepts. */
-function sharedParams(settings: Params, protocol: string, registry: Registry): Params {
-  let shared: Params = {}
-  for (const name of SHARED) {
-    const params = { ...shared, ...pickParams(settings, [name]) }
-    const read = readScenario({ protocol, params }, registry)
-    if (read.ok && name in read.value.params && detectsFailures(findProtocol(read.value, registry)))
-      shared = params
-  }
-  return shared
+/** Reads settings that the page itself has put together. */
+export function ownScenario(raw: object, registry: Registry): Scenario {
+  const read = readScenario(raw, registry)
+  if (!read.ok) throw new Error(`the page's settings are invalid: ${read.error.code}`)
+  return read.value
 }
 
 /**
- * Returns what to set for `protocol` so that it has the round, the network and the shared settings of `base`; the rest
- * keep their defaults. A timeout that `base` does not have lasts as many rounds as it does by default.
- *
- * A protocol that cannot work with the latency gets its own: SWIM needs a probe's round trips to fit in a round.
+ * A protocol's settings for a user who has set none. It has the round, the network and the timeout of the opening run,
+ * where they suit it.
  */
-export function paramsForProtocol(base: Scenario, protocol: string, registry: Registry): Params {
-  const read = readScenario({ protocol }, registry)
-  if (!read.ok) return {}
-  const defaults = read.value.params
-  const { mainParameter, parameters, demonstrated, paramsForSize, checkTiming } = findProtocol(
-    read.value,
-    registry,
-  )
-  const { roundMs } = base.params
-  const main = parameters.find(({ name }) => name === mainParameter?.(defaults, base.nodes).name)
-  const isScaled = main?.kind === 'number' && main.unit === 'ms' && roundMs !== defaults.roundMs
-  const chosen = (withoutDefaults(base, registry) as Scenario).params
-  const params = {
-    ...demonstrated,
-    ...paramsForSize?.(base.nodes, { ...defaults, ...demonstrated, roundMs }),
-    ...(isScaled && { [main.name]: Math.round((valueIn(defaults, main) * roundMs) / defaults.roundMs) }),
-    ...sharedParams(settingsOf(base, registry), protocol, registry),
-    ...pickParams(chosen, Object.keys(pickParams(defaults, NETWORK))),
-    roundMs,
-  }
-  const withLatencyOf = (source: Params): Params => ({ ...params, ...pickParams(source, LATENCY) })
+export function menuScenarioOf(protocol: string, registry: Registry): Scenario {
+  const opening = defaultScenario(registry)
+  const { nodes } = opening
+  const { demonstrated, paramsForSize } = findProtocol({ protocol }, registry)
+  const plain = ownScenario({ protocol, nodes, params: demonstrated ?? {} }, registry)
+  const timeout = 'tFailMs' in plain.params && pickParams(opening.params, ['tFailMs'])
+  const params = { ...demonstrated, ...timeout, ...paramsForSize?.(nodes, plain.params) }
+  const own = ownScenario({ protocol, nodes, params }, registry)
+  return ownScenario({ protocol, nodes, params: onNetworkOf(opening, own, own, registry) }, registry)
+}
+
+/**
+ * Returns what to set for `protocol` beside `base`: the settings with which the menu would open it at that size, but
+ * with the round and the network of `base`. `remembered` has those that the user has left it with.
+ */
+export function paramsForProtocol(
+  base: Scenario,
+  protocol: string,
+  registry: Registry,
+  remembered: ProtocolSettings = {},
+): Params {
+  if (!registry.protocols.some(({ name }) => name === protocol)) return {}
+  const menu = menuScenarioOf(protocol, registry)
+  const cluster = { ...menu, nodes: base.nodes }
+  const settings = settingsFor(cluster, base, remembered[protocol], registry) ?? menu
+  return onNetworkOf(base, withSettings(cluster, settings, registry), menu, registry)
+}
+
+/**
+ * Returns the settings of `own` with the round and the network of `base`. A protocol that cannot work with that
+ * latency keeps its own: SWIM needs a probe's round trips to fit in a round.
+ */
+function onNetworkOf(base: Scenario, own: Scenario, menu: Scenario, registry: Registry): Params {
+  const { protocol } = own
+  const { checkTiming } = findProtocol(own, registry)
+  const chosenIn = (scenario: Scenario): Params => (withoutDefaults(scenario, registry) as Scenario).params
+  const chosen = chosenIn(own)
+  // Whatever both leave at its default goes on following `base`.
+  const shared = NETWORK.filter((name) => name in own.params && (name in chosen || name in chosenIn(base)))
+  const network = pickParams(base.params, [...shared, ROUND_MS.name])
+  const params = { ...chosen, ...timeoutFor(network, own, menu, registry), ...network }
+  // A T_cleanup that the user has set stays, but may not be shorter than T_fail.
+  if (Number(params.tCleanupMs) < Number(params.tFailMs)) params.tCleanupMs = Number(params.tFailMs)
+  const withLatencyOf = (source: Scenario): Params => ({ ...params, ...pickParams(source.params, LATENCY) })
   const works = (candidate: Params): boolean => {
     const other = readScenario({ protocol, params: candidate }, registry)
     return other.ok && !checkTiming?.(other.value.params)
   }
-  const [kept, own] = [withLatencyOf(base.params), withLatencyOf(defaults)]
-  return !works(kept) && works(own) ? own : kept
+  return [base, own, menu].map(withLatencyOf).find(works) ?? withLatencyOf(base)
+}
+
+/** Returns the timeout that suits another round or topology; none if these stay, or if the user has set it. */
+function timeoutFor(network: Params, own: Scenario, menu: Scenario, registry: Registry): Params {
+  const { mainParameter, parameters, paramsForSize } = findProtocol(own, registry)
+  const { nodes, params } = own
+  const moved = { ...params, ...network }
+  const main = parameters.find(({ name }) => name === mainParameter?.(params, nodes).name)
+  const isSame = moved.roundMs === params.roundMs && moved.topology === params.topology
+  if (isSame || main?.kind !== 'number' || main.unit !== 'ms') return {}
+  if (paramsForSize) return isChosenByUser(own, registry) ? {} : paramsForSize(nodes, moved)
+  const ms = Number(menu.params[main.name])
+  const scaled = Math.round((ms * moved.roundMs) / menu.params.roundMs)
+  return params[main.name] === ms
+    ? { [main.name]: Math.min(Math.max(scaled, main.minimum), main.maximum) }
+    : {}
 }

@@ -87,8 +87,6 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly demonstrated?: Params
   /** Values to start with that depend on the cluster's size. They follow it until the user changes one. */
   paramsForSize?(nodes: number, params: SettingsOf<Parameters>): Params
-  /** Its fixed values for what other protocols have as parameters. */
-  readonly fixed?: Params
   /** Named sets of parameter values. */
   readonly presets?: readonly Preset[]
   /**

@@ -73,7 +73,6 @@ export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
   stamp: 'heartbeat',
   atScale: { maxNodes: 4096, lists: 'full' },
   bySilence: true,
-  fixed: { exchange: 'push' },
   beliefs: [LIVE, STALE, REMOVED],
   partnerPool: ({ topology }) => (topology === 'full' ? 'live' : 'neighbours'),
   messageKinds: [{ name: 'push', shape: 'letter', letter: 'L' }],

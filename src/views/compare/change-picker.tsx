@@ -53,7 +53,11 @@ export function ChangePicker({ run, otherRun, names }: Props) {
     () => ownClusterOf({ wantedScenario: now, history }, run.registry),
     [now, history, run],
   )
-  const suggestions = useMemo(() => suggestionsFor(scenario, run.registry), [scenario, run])
+  const remembered = useRun(run, (state) => state.protocolSettings)
+  const suggestions = useMemo(
+    () => suggestionsFor(scenario, run.registry, remembered),
+    [scenario, run, remembered],
+  )
   const close = (): void => comparisonManagerOf(peek(run)).showComparison()
   return (
     <section className="compare-start" aria-label={compare.try}>
@@ -133,7 +137,9 @@ function ChangeForm({ run, scenario }: Omit<QuestionProps, 'proposal'>) {
       className="compare-form"
       onSubmit={(event) => {
         event.preventDefault()
-        void askQuestion(peek(run), proposalFor({ name, value: ticks ?? value }, scenario, run.registry))
+        const { protocolSettings } = run.store.get()
+        const change = { name, value: ticks ?? value }
+        void askQuestion(peek(run), proposalFor(change, scenario, run.registry, protocolSettings))
       }}
     >
       <label htmlFor={`${id}-name`}>{compare.what}</label>

@@ -1,9 +1,9 @@
-/** A comparison with another protocol keeps the round and the network, so that the protocol is all that differs. */
+/** Two protocols race with one round and one network, and otherwise with their own settings, whichever is on the page. */
 
+import type { ProtocolSettings } from '../../session/commands/new-cluster.ts'
 import { comparisonScenario, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { withLinkedChanges, withoutLinkedChanges } from '../../session/original-system.ts'
 import { LATENCY, NETWORK, paramsForProtocol } from '../../session/rerun/other-protocol.ts'
-import { LATENCY_MAX_TICKS, LATENCY_MIN_TICKS } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 
@@ -11,30 +11,27 @@ import type { Variation } from '../../sim/core/scenario-variation.ts'
 export const ACQUAINTED: Variation = { name: 'acquainted', value: true }
 
 /** Returns the changes that alter one setting. Another protocol would otherwise bring its own round and latency. */
-export function changesFor(change: Variation, scenario: Scenario, registry: Registry): readonly Variation[] {
+export function changesFor(
+  change: Variation,
+  scenario: Scenario,
+  registry: Registry,
+  remembered?: ProtocolSettings,
+): readonly Variation[] {
   if (change.name !== 'protocol') return withLinkedChanges(change, scenario)
-  const params = paramsForProtocol(scenario, String(change.value), registry)
+  const params = paramsForProtocol(scenario, String(change.value), registry, remembered)
   return [change, ...Object.entries(params).map(([name, value]) => ({ name, value }))]
 }
 
-/**
- * Returns the scenario with a network that `protocol` works with too; null if its own will do. It is a fixed latency
- * of one tick where that is enough, so that the run keeps its ticks.
- */
-export function withNetworkFor(protocol: string, scenario: Scenario, registry: Registry): Scenario | null {
-  const latencyFor = (base: Scenario): readonly Variation[] =>
-    changesFor({ name: 'protocol', value: protocol }, base, registry).filter(({ name }) =>
-      LATENCY.includes(name),
-    )
-  const suits = (base: Scenario): boolean =>
-    latencyFor(base).every(({ name, value }) => base.params[name] === value)
-  if (suits(scenario)) return null
-  const oneTick = [LATENCY_MIN_TICKS, LATENCY_MAX_TICKS].map(({ name }) => ({ name, value: 1 }))
-  for (const changes of [oneTick, latencyFor(scenario)]) {
-    const changed = comparisonScenario(scenario, { ...NO_DIFFERENCE, changes }, registry)
-    if (changed.ok && suits(changed.value)) return changed.value
-  }
-  return null
+/** Returns the scenario with the latency that the other run needs; null if its own will do. */
+export function withLatencyIn(
+  other: readonly Variation[],
+  scenario: Scenario,
+  registry: Registry,
+): Scenario | null {
+  const changes = other.filter(({ name }) => LATENCY.includes(name))
+  if (changes.every(({ name, value }) => scenario.params[name] === value)) return null
+  const changed = comparisonScenario(scenario, { ...NO_DIFFERENCE, changes }, registry)
+  return changed.ok ? changed.value : null
 }
 
 /** Omits the changes that only keep a setting. Another protocol's latency and its start have notes of their own. */

@@ -1,5 +1,6 @@
 /** The one-click comparisons that apply to a scenario. */
 
+import type { ProtocolSettings } from '../../session/commands/new-cluster.ts'
 import { comparisonScenario, type Difference, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter } from '../../sim/core/parameters/parameter.ts'
@@ -8,7 +9,7 @@ import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { settingsOf } from './describe-change.ts'
-import { ACQUAINTED, changesFor, withNetworkFor } from './protocol-change.ts'
+import { ACQUAINTED, changesFor, withLatencyIn } from './protocol-change.ts'
 import { priceOf, questionOf } from './question.ts'
 import { QUESTION_KINDS } from './question-kinds.ts'
 
@@ -31,12 +32,17 @@ export function activeParameters(scenario: Scenario, registry: Registry): readon
   )
 }
 
-/** Proposes a comparison in which the runs differ in one setting, and in nothing else. */
-export function proposalFor(change: Variation, scenario: Scenario, registry: Registry): Proposal {
-  const networked =
-    change.name === 'protocol' ? withNetworkFor(String(change.value), scenario, registry) : null
+/** Proposes a comparison in which the runs differ in one setting. Another protocol has its `remembered` settings. */
+export function proposalFor(
+  change: Variation,
+  scenario: Scenario,
+  registry: Registry,
+  remembered?: ProtocolSettings,
+): Proposal {
+  const changes = changesFor(change, scenario, registry, remembered)
+  const networked = change.name === 'protocol' ? withLatencyIn(changes, scenario, registry) : null
   const main = networked ?? scenario
-  const difference = { ...NO_DIFFERENCE, changes: changesFor(change, main, registry) }
+  const difference = { ...NO_DIFFERENCE, changes }
   const other = comparisonScenario(main, difference, registry)
   if (!other.ok) return { difference, rerun: networked }
   const question = questionOf(main, other.value, difference, registry)
@@ -58,7 +64,11 @@ function hasToJoin({ params, code }: Scenario): boolean {
 }
 
 /** Returns the suggestions that give a valid run, different from this one. */
-export function suggestionsFor(scenario: Scenario, registry: Registry): readonly Suggestion[] {
+export function suggestionsFor(
+  scenario: Scenario,
+  registry: Registry,
+  remembered?: ProtocolSettings,
+): readonly Suggestion[] {
   const { params, actions } = scenario
   const parameters = activeParameters(scenario, registry)
   const protocol = scenarioDeclaration(scenario, registry)
@@ -68,7 +78,9 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
     // The protocol, the seed and the loss are not parameters, and always apply.
     const name = parameter?.name ?? settings.find((one) => one in values && !(one in params))
     const value = name && suggest?.({ value: values[name], parameter, protocol })
-    return name && value !== undefined ? [{ kind, ...proposalFor({ name, value }, scenario, registry) }] : []
+    return name && value !== undefined
+      ? [{ kind, ...proposalFor({ name, value }, scenario, registry, remembered) }]
+      : []
   })
   const omit = (kind: string, without: readonly Action[]): void => {
     suggestions.push({ kind, difference: { ...NO_DIFFERENCE, without }, rerun: null })

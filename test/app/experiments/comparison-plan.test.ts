@@ -60,8 +60,12 @@ test.each(someOf(CASES, 8))(
       const { ms, count, total } = await shownFor(trial, goal)
       const unitMs = goal === 'spread' ? trial.scenario.params.roundMs : msPerTick(trial.scenario)
       if (outcomes.residue) expect([ms, total - count]).toEqual([null, outcomes.residue])
+      else if (outcomes[experiment.outcome] === null) expect(ms).toBeNull()
+      // Clocks count whole milliseconds, and a tick of SWIM's network lasts 12.5.
       else
-        expect(ms).toBe(outcomes[experiment.outcome] === null ? null : outcomes[experiment.outcome] * unitMs)
+        expect(
+          [Math.floor, Math.ceil].map((round) => round(outcomes[experiment.outcome] * unitMs)),
+        ).toContain(ms)
       if (goal === 'detect') expect(outcomes.falsePositives).toBeTypeOf('number')
     }
   },

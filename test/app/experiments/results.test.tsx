@@ -98,7 +98,7 @@ slowTest('a comparison of protocols opens on two distributions of the page’s f
     trials: 10,
   })
   expect(textOf(results)).toMatch(/With SWIM, all nodes detect a crash .*Large mark: the mean/)
-  expect(textOf(results).match(/latency[^·]*/gi), 'both clusters have it').toEqual(['Latency: 25 ms '])
+  expect(textOf(results).match(/latency[^·]*/gi), 'both clusters have it').toEqual(['Latency: 13 ms–25 ms '])
   for (const { p50 } of sweepRows(results.plan, results.found, ['allDetected']))
     expect(Math.abs(p50 - 2000)).toBeLessThan(300)
 })

@@ -60,13 +60,13 @@ test('what the user did during a race stays, while the question’s crash and ne
   const { run, ask, playOut } = await open(OPENING)
   const { scenarios } = await ask('protocol')
   const [kill] = scenarios[0].actions
-  expect(scenarios[0].params.latencyMaxTicks).toBe(1)
+  expect(scenarios[0].params).toMatchObject({ ticksPerRound: 20, latencyMaxTicks: 2 })
   await run.inject({ kind: 'restart', node: kill.node })
   await run.inject({ kind: 'freeze', node: 4 })
   await run.rerun((base) => withSetting(base, 'tFailMs', 3000, registry))
   await playOut()
   const [{ params, actions }] = (await ask('fanout')).scenarios
-  expect(params).toMatchObject({ latencyMaxTicks: 4, tFailMs: 3000 })
+  expect(params).toMatchObject({ ticksPerRound: 10, latencyMaxTicks: 4, tFailMs: 3000 })
   expect(actions).toMatchObject([{ kind: 'freeze', node: 4 }])
 })
 

@@ -353,8 +353,10 @@ describe('a question', () => {
   test('gives both runs the network that SWIM needs, and says so', async () => {
     const { run, playOut } = await ask(OPENING, { name: 'protocol', value: 'swim' })
     const latencies = [run, await playOut()].map(({ store }) => store.get().scenario.params.latencyMaxTicks)
-    expect(latencies).toEqual([1, 1])
-    expect(panelOf(run).text).toContain('SWIM needs a faster network, so both runs get a latency of 25 ms.')
+    expect(latencies).toEqual([2, 2])
+    expect(panelOf(run).text).toContain(
+      'SWIM needs a faster network, so both runs get a latency of 13 ms to 25 ms.',
+    )
   })
 
   test('is watched again without another undo step, and Redo repeats its setup', async () => {

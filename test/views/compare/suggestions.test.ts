@@ -76,11 +76,11 @@ test.each(LOCAL_REGISTRY.protocols.map(({ name }) => name))(
   },
 )
 
-test("in SWIM's longer round, timestamps keep their timeout of 20 rounds", () => {
+test("in SWIM's longer round, timestamps keep their timeout of 8 rounds", () => {
   const scenario = scenarioOf({ protocol: 'swim' })
   const { difference } = suggestionsFor(scenario, LOCAL_REGISTRY).find(({ kind }) => kind === 'protocol')
   expect(comparisonScenario(scenario, difference, LOCAL_REGISTRY)).toMatchObject({
-    value: { protocol: 'timestamps', params: { roundMs: 1000, tFailMs: 20_000 } },
+    value: { protocol: 'timestamps', params: { roundMs: 1000, tFailMs: 8000 } },
   })
 })
 
@@ -99,14 +99,14 @@ function compareProtocols(raw: object, value: string) {
 test.each([
   [{ protocol: 'swim', params: { roundMs: 250 } }, 'timestamps', ['exchange', 'tFailMs']],
   [{ params: { latencyMinTicks: 1, latencyMaxTicks: 1 } }, 'swim', []],
-  [{ protocol: 'peer-sampling' }, 'heartbeats', ['tFailMs']],
+  [{ protocol: 'peer-sampling' }, 'heartbeats', []],
 ])('%j keeps its latency in a comparison with %s', (raw, protocol, own) => {
   expect(compareProtocols(raw, protocol)).toEqual({ named: ['protocol', ...own], latency: null })
 })
 
 test('peer sampling keeps the latency, and names the views that it gets', () => {
   expect(compareProtocols({}, 'peer-sampling')).toEqual({
-    named: ['protocol', 'viewSize', 'overlay'],
+    named: ['protocol', 'viewSize'],
     latency: null,
   })
 })
@@ -116,7 +116,7 @@ test('a latency that only the other protocol has, as in an older link, is report
 })
 
 test.each([
-  [{}, [25, 25]],
+  [{}, [12.5, 25]],
   [{ params: { ticksPerRound: 4, latencyMinTicks: 2, latencyMaxTicks: 2 } }, [12.5, 25]],
 ])('SWIM’s probes would time out in %j, so both runs get a latency of %j ms', (raw, latency) => {
   const scenario = scenarioOf({ ...raw, actions: [{ at: 20, kind: 'kill', node: 3 }] })

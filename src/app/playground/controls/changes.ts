@@ -1,12 +1,9 @@
 /** What the controls beside the picture do to a scenario. */
 
 import { ORIGINAL_ENTRY, ORIGINAL_SYSTEM, withLinkedChanges } from '../../../session/original-system.ts'
-import { paramsForProtocol } from '../../../session/rerun/other-protocol.ts'
-import { withTimeoutRounds } from '../../../session/samples/scale-up.ts'
-import { defaultScenario } from '../../../session/session.ts'
+import { menuScenarioOf, ownScenario } from '../../../session/rerun/other-protocol.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
-import { findProtocol } from '../../../sim/core/protocol.ts'
-import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { type RawScenario, withValue } from '../../../sim/core/scenario-variation.ts'
 
 /** Sets a parameter. Those that are at their defaults go on following the others. The result is not validated. */
@@ -21,21 +18,9 @@ export function withSetting(base: Scenario, name: string, value: number, registr
   return isOvertaken ? withValue(changed, 'tCleanupMs', value) : changed
 }
 
-/**
- * A protocol's own settings, for a user who has set none. They give it the round and the network of the opening run. The
- * original system has just the settings that the manual gives.
- */
+/** The cluster that an entry of the protocol menu opens. The original system has just the settings that the manual gives. */
 export function initialScenarioOf(protocol: string, registry: Registry): Scenario {
-  const opening = defaultScenario(registry)
-  const settings =
-    protocol === ORIGINAL_ENTRY
-      ? ORIGINAL_SYSTEM
-      : { protocol, params: paramsForProtocol(opening, protocol, registry) }
-  const read = readScenario({ ...settings, nodes: opening.nodes }, registry)
-  if (!read.ok) throw new Error(`the initial settings of ${protocol} are invalid`)
-  const { paramsForSize } = findProtocol(read.value, registry)
-  if (protocol === ORIGINAL_ENTRY || !paramsForSize) return read.value
-  const { nodes, params } = read.value
-  const { tFailMs } = paramsForSize(nodes, params)
-  return tFailMs ? withTimeoutRounds(read.value, Number(tFailMs) / params.roundMs) : read.value
+  return protocol === ORIGINAL_ENTRY
+    ? ownScenario(ORIGINAL_SYSTEM, registry)
+    : menuScenarioOf(protocol, registry)
 }
