@@ -85,7 +85,11 @@ describe.each([en, zh])('in $language, the playground’s opening settings and t
     const plan = planOf(JSON.parse(text))
     const stated = describeConditions(plan, registry, t)
     for (const { across, line, scenario } of plan.cells) {
-      const axes = { [plan.across.name]: across, ...(plan.lines && { [plan.lines.name]: line }) }
+      // The gallery's clusters are named after their protocols.
+      const axes = {
+        [plan.across.name]: across,
+        ...(plan.lines && { [plan.lines.name === 'cluster' ? 'protocol' : plan.lines.name]: line }),
+      }
       expect(await rebuild(stated, axes, t), stated).toEqual(scenario)
     }
   })

@@ -82,7 +82,7 @@ function QuestionList({ latest, error }: QuestionListProps) {
   const t = useMessages()
   const { pages, measure, timeout, logs, errors } = t
   const experiments = experimentsIn(t)
-  const isListed = latest !== null && findReadyMadeQuestion(latest.text) !== undefined
+  const isListed = latest !== null && findReadyMadeQuestion(latest.text, QUESTIONS) !== undefined
   return (
     <ContentPage heading={pages.experiments}>
       <p className="hint">{experiments.lead}</p>

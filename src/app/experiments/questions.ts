@@ -17,10 +17,72 @@ function question(name: Question['name'], outcome: string, plan: object): Questi
   return { name, outcome, text: planText({ version: 1, trials: 20, seed: 1, ...plan }) }
 }
 
-/** Long enough that no false positive slows down an update. */
-const LONG_TIMEOUTS = { tFailMs: 20_000, tCleanupMs: 40_000 }
+// The settings of the playground's menu. They are spelled out because links and results are recognised by a plan's text.
+const LATENCY = { latencyMinTicks: 4, latencyMaxTicks: 4 }
+const SWIM = { protocol: 'swim', params: { roundMs: 250 } }
+
+/** A plan has one timeout for all its sizes, which is the menu's for the largest. */
+function timestamps(tFailMs: number): object {
+  return { params: { exchange: 'push-pull', tFailMs, ...LATENCY } }
+}
 
 export const QUESTIONS: readonly Question[] = [
+  question('spread', 'allKnow', {
+    measure: 'spreading',
+    scenario: timestamps(3500),
+    across: { name: 'nodes', values: [8, 16, 32, 64, 128] },
+    // Twice the nodes take less than a round more, which fewer trials would blur.
+    trials: 60,
+  }),
+  question('fanout', 'allKnow', {
+    measure: 'spreading',
+    scenario: { nodes: 32, ...timestamps(2500) },
+    across: { name: 'fanout', values: [1, 2, 3, 4, 6] },
+  }),
+  question('topology', 'allKnow', {
+    measure: 'spreading',
+    // The timeout for a line of 64, which an update crosses slowly.
+    scenario: timestamps(51_000),
+    across: { name: 'nodes', values: [9, 16, 36, 64] },
+    lines: { name: 'topology', values: ['line', 'ring', 'subnets', 'grid', 'full', 'grid-random'] },
+  }),
+  question('detection', 'allDetected', {
+    measure: 'noticing',
+    scenario: SWIM,
+    across: { name: 'nodes', values: [4, 8, 16, 32] },
+  }),
+  question('loss', 'falsePositives', {
+    measure: 'calm',
+    scenario: { nodes: 16, ...timestamps(2000) },
+    across: { name: 'loss', values: [0, 10, 20, 30, 40] },
+  }),
+  question('cost', 'bytes', {
+    measure: 'calm',
+    clusters: { timestamps: timestamps(2500), swim: SWIM },
+    across: { name: 'nodes', values: [4, 8, 16, 32] },
+    lines: { name: 'cluster', values: ['timestamps', 'swim'] },
+    trials: 5,
+  }),
+  question('rumour', 'residue', {
+    measure: 'telling',
+    // As in Demers's model, feedback arrives within the round. A sender that still waits for it tells one more peer.
+    scenario: { protocol: 'rumour', nodes: 128, params: LATENCY },
+    across: { name: 'k', values: [1, 2, 3, 4] },
+    trials: 40,
+  }),
+  question('sampling', 'deadLinks', {
+    measure: 'overlay',
+    scenario: { protocol: 'peer-sampling', params: { ticksPerRound: 10, ...LATENCY } },
+    across: { name: 'nodes', values: [24, 32, 48] },
+    lines: { name: 'policy', values: ['blind', 'healer', 'swapper'] },
+    trials: 6,
+  }),
+]
+
+const LONG_TIMEOUTS = { tFailMs: 20_000, tCleanupMs: 40_000 }
+
+/** The plans up to 1.10.0, which links and stored results hold. The same words describe and answer them. */
+export const EARLIER_QUESTIONS: readonly Question[] = [
   question('spread', 'allKnow', {
     measure: 'spreading',
     scenario: { params: LONG_TIMEOUTS },
@@ -33,7 +95,6 @@ export const QUESTIONS: readonly Question[] = [
   }),
   question('topology', 'allKnow', {
     measure: 'spreading',
-    // An update needs minutes to cross a line.
     scenario: { params: { tFailMs: 200_000 } },
     across: { name: 'nodes', values: [9, 16, 36, 64] },
     lines: { name: 'topology', values: ['line', 'ring', 'subnets', 'grid', 'full', 'grid-random'] },
@@ -50,7 +111,6 @@ export const QUESTIONS: readonly Question[] = [
   }),
   question('cost', 'bytes', {
     measure: 'calm',
-    // By default, SWIM's rounds are four times as long.
     scenario: { params: { roundMs: 250 } },
     across: { name: 'nodes', values: [4, 8, 16, 32] },
     lines: { name: 'protocol', values: ['timestamps', 'swim'] },
@@ -58,7 +118,6 @@ export const QUESTIONS: readonly Question[] = [
   }),
   question('rumour', 'residue', {
     measure: 'telling',
-    // As in Demers's model, feedback arrives within the round. A sender that still waits for it tells one more peer.
     scenario: { protocol: 'rumour', nodes: 128, params: { latencyMinTicks: 1, latencyMaxTicks: 2 } },
     across: { name: 'k', values: [1, 2, 3, 4] },
     trials: 40,
@@ -89,7 +148,10 @@ export const FORMER_QUESTIONS: readonly Question[] = [
 ]
 
 /** Returns the ready-made question that has this plan, whichever edition the plan names. */
-export function findReadyMadeQuestion(text: string, questions = QUESTIONS): Question | undefined {
+export function findReadyMadeQuestion(
+  text: string,
+  questions: readonly Question[] = [...QUESTIONS, ...EARLIER_QUESTIONS],
+): Question | undefined {
   const current = planText({ ...JSON.parse(text), rules: RULES_EDITION })
   return questions.find((one) => one.text === current)
 }

@@ -30,20 +30,20 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
   questions: {
     spread: question({
       title: 'How does spread time grow with cluster size?',
-      about: 'One node issues an update. Each round, every node pushes its list to one random peer.',
+      about: 'One node issues an update. Each round, every node gossips with one random peer.',
       answer: ({ first, last }) =>
         `Slowly, with log n. The update reaches all ${first.x} nodes in ${tenths(first.y)} rounds on average. With ${last.x} nodes, ${last.x / first.x} times as many, it takes only ${tenths(last.y)}.`,
     }),
     fanout: question({
       title: 'How much does gossiping to more peers help?',
-      about: 'The fanout is the number of peers that a node pushes its list to in each round.',
+      about: 'The fanout is the number of peers that a node gossips with in each round.',
       answer: ({ first, last }) =>
         `Less and less. With a fanout of ${first.x} the update needs ${tenths(first.y)} rounds on average. Sending ${last.x / first.x} times as many messages per round shortens that to ${tenths(last.y)}.`,
     }),
     topology: question({
       title: 'How does the topology change spread time?',
       about:
-        'Each round, every node pushes its list to one random neighbour: on a line, a grid or four other topologies.',
+        'Each round, every node gossips with one random neighbour: on a line, a grid or four other topologies.',
       answer: ({ last }, lineAt) =>
         `It grows with n on a line, a ring or two subnets, with √n on a grid, and with log n on the full graph. ${last.x} nodes need ${tenths(last.y)} rounds on a line, ${tenths(lineAt(3).last.y)} on a grid and ${tenths(lineAt(4).last.y)} on the full graph. One random link per node brings the grid down to ${tenths(lineAt(5).last.y)}.`,
     }),
@@ -56,7 +56,7 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
     loss: question({
       title: 'Does message loss cause false positives?',
       about:
-        'No node fails, but messages are lost. A member is marked stale after 4 s without a newer timestamp.',
+        'No node fails, but messages are lost. A member is marked stale once its timestamp is older than the timeout.',
       answer: ({ first, last }) =>
         `Yes, and steeply. Without loss, a run of 45 s has ${tenths(first.y)} false positives on average. With ${last.x} % loss, it has ${number(Math.round(last.y))}.`,
     }),

@@ -15,19 +15,19 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
   questions: {
     spread: {
       title: '传播时间如何随集群规模增长？',
-      about: '一个节点产生一条更新。每一轮，每个节点把成员列表推给一个随机节点。',
+      about: '一个节点产生一条更新。每一轮，每个节点与一个随机节点进行 Gossip。',
       answer: ({ first, last }) =>
         `增长很慢，与 log n 同阶。更新传遍 ${first.x} 个节点平均需要 ${tenths(first.y)} 轮；节点数增至 ${last.x / first.x} 倍（${last.x} 个），也只需要 ${tenths(last.y)} 轮。`,
     },
     fanout: {
       title: '每轮多联系几个节点能快多少？',
-      about: '扇出是一个节点每轮推送成员列表的目标节点数。',
+      about: '扇出是一个节点每轮联系的节点数。',
       answer: ({ first, last }) =>
         `收益递减。扇出为 ${first.x} 时，更新平均需要 ${tenths(first.y)} 轮；每轮的消息增至 ${last.x / first.x} 倍，可缩短到 ${tenths(last.y)} 轮。`,
     },
     topology: {
       title: '拓扑如何影响传播时间？',
-      about: '每一轮，每个节点把列表推送给一个随机邻居；比较线形、网格等六种拓扑。',
+      about: '每一轮，每个节点与一个随机邻居进行 Gossip；比较线形、网格等六种拓扑。',
       answer: ({ last }, lineAt) =>
         `线形、环形和两个子网随 n 增长，网格随 √n 增长，全连接随 log n 增长。${last.x} 个节点在线形上需要 ${tenths(last.y)} 轮，网格上 ${tenths(lineAt(3).last.y)} 轮，全连接 ${tenths(lineAt(4).last.y)} 轮。每个节点加一条随机连接，网格就降到 ${tenths(lineAt(5).last.y)} 轮。`,
     },
@@ -39,7 +39,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
     },
     loss: {
       title: '丢包会导致误报吗？',
-      about: '没有节点宕机，但消息会丢失。成员的时间戳 4 秒未更新，就被标记为过期。',
+      about: '没有节点宕机，但消息会丢失。成员的时间戳超时未更新，就被标记为过期。',
       answer: ({ first, last }) =>
         `会，而且增长很快。不丢包时，一次 45 秒的运行平均有 ${tenths(first.y)} 次误报；丢包率为 ${last.x}% 时达到 ${number(Math.round(last.y))} 次。`,
     },

@@ -1,8 +1,18 @@
 import { expect, test } from 'vitest'
-import { QUESTIONS, type Question, readyMadeAnswer } from '../../../src/app/experiments/questions.ts'
+import { planDraftOf, planOfDraft, withProtocol } from '../../../src/app/experiments/plan-draft.ts'
+import {
+  EARLIER_QUESTIONS,
+  findReadyMadeQuestion,
+  QUESTIONS,
+  type Question,
+  readyMadeAnswer,
+} from '../../../src/app/experiments/questions.ts'
+import { initialScenarioOf } from '../../../src/app/playground/controls/changes.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
+import { withSettings } from '../../../src/session/commands/new-cluster.ts'
+import { WORKER_REGISTRY as registry } from '../../../src/sim/engine/browser-registry.ts'
 import { slowTest } from '../../support/cases.ts'
 import { planOf, sweep } from '../../support/sweep.ts'
 
@@ -39,7 +49,7 @@ function steps(values: number[]): number[] {
   return values.slice(1).map((value, at) => value - (values[at] ?? 0))
 }
 
-slowTest.each(QUESTIONS)(
+slowTest.each([...QUESTIONS, ...EARLIER_QUESTIONS])(
   'the runs support the answer to the question about $name',
   (question) => {
     const { plan, found } = sweep(JSON.parse(question.text))
@@ -79,4 +89,46 @@ slowTest('a rumour misses fewer nodes than in the paper only if feedback arrives
 
 test.each(QUESTIONS)('all cells of the question about $name have rounds of one length', ({ text }) => {
   expect(new Set(planOf(JSON.parse(text)).cells.map(({ scenario }) => scenario.params.roundMs)).size).toBe(1)
+})
+
+function paramsInMenu(protocol: string, nodes: number) {
+  const initial = initialScenarioOf(protocol, registry)
+  return withSettings({ ...initial, nodes }, initial, registry).params
+}
+
+/** What a question must set, besides its axes. */
+const NEEDED = { topology: ['tFailMs', 'tCleanupMs'] }
+
+test.each(QUESTIONS)(
+  'the question about $name has the menu’s settings for its largest cluster',
+  ({ name, text }) => {
+    const { cells, across, lines } = planOf(JSON.parse(text))
+    const nodes = Math.max(...cells.map(({ scenario }) => scenario.nodes))
+    for (const { protocol, params } of cells.map(({ scenario }) => scenario)) {
+      const menu = paramsInMenu(protocol, nodes)
+      const own = Object.keys(params).filter((one) => params[one] !== menu[one])
+      expect(own.filter((one) => one !== across.name && one !== lines?.name)).toEqual(NEEDED[name] ?? [])
+    }
+  },
+)
+
+test.each(EARLIER_QUESTIONS)('a link from 1.10.0 still opens the question about $name', ({ name, text }) => {
+  expect(findReadyMadeQuestion(JSON.stringify({ ...JSON.parse(text), rules: 7 }))?.name).toBe(name)
+})
+
+const cellsWith = ({ text }: Question, protocol: string) =>
+  planOf(planOfDraft(withProtocol(planDraftOf(text), null, protocol, registry))).cells
+
+test.each([...QUESTIONS, ...EARLIER_QUESTIONS].filter(({ name }) => name === 'detection'))(
+  'with another protocol, the experiment on detection has the playground’s round and timeout',
+  (question) => {
+    for (const protocol of ['timestamps', 'heartbeats', 'phi', 'redis', 'all-to-all', 'ring', 'central'])
+      for (const { scenario } of cellsWith(question, protocol))
+        expect(scenario.params).toEqual(paramsInMenu(protocol, 32))
+  },
+)
+
+test('another protocol gets a timeout for the slowest topology', () => {
+  const topology = QUESTIONS.find(({ name }) => name === 'topology')
+  expect(cellsWith(topology, 'heartbeats')[0].scenario.params.tFailMs).toBe(86_000)
 })
