@@ -7,15 +7,15 @@ test('the form starts a line whose members are removed without a further wait', 
   await openPage(page)
   await page.getByTitle('Change settings').click()
   await page.getByRole('radio', { name: 'line', exact: true }).check()
-  const warning = page.getByText('A timeout of 12 s')
+  const warning = page.getByText('A timeout of 14 s')
   await expect(warning).toBeVisible()
-  await page.getByRole('spinbutton', { name: '(T_fail)' }).fill('12')
+  await page.getByRole('spinbutton', { name: '(T_fail)' }).fill('14')
   await expect(warning).toBeHidden()
-  await page.getByRole('spinbutton', { name: 'T_cleanup' }).fill('12')
+  await page.getByRole('spinbutton', { name: 'T_cleanup' }).fill('14')
   await page.getByRole('button', { name: 'Start new run' }).click()
   await expect(page.getByTitle('Change settings')).toContainText('timestamps, push, line')
   expect(readLink(await call(page, 'link'))).toMatchObject({
-    value: { scenario: { params: { topology: 'line', tFailMs: 12_000, tCleanupMs: 12_000 } } },
+    value: { scenario: { params: { topology: 'line', tFailMs: 14_000, tCleanupMs: 14_000 } } },
   })
   // The line turns round at the end of its first row, so the second row runs from right to left.
   const left = async (node: number) => (await page.locator(`[data-node="${node}"]`).boundingBox())?.x ?? 0

@@ -67,13 +67,17 @@ export function SettingsForm({ run }: RunProps) {
   const change = (part: Partial<SettingsDraft>): void => {
     setRefused(null)
     const next = { ...draft, ...part }
-    if (part.own) setChosen({ nodes: validNodes, params: draftParams(next) as Settings['params'] })
-    setDraft(part.nodes === undefined ? next : withNodes(next, chosen, run.loadRegistry))
+    // Another protocol's values are those for the size of the run.
+    const size = part.protocol === undefined ? validNodes : scenario.nodes
+    const base = part.own ? { nodes: size, params: draftParams(next) as Settings['params'] } : chosen
+    const isResized = part.nodes !== undefined || part.protocol !== undefined
+    setChosen(base)
+    setDraft(isResized ? withNodes(next, base, run.loadRegistry) : next)
   }
   const valuesOf = (protocol: string): SettingsDraft['own'] => {
     const { registry } = run
     const initial = initialScenarioOf(protocol, registry)
-    const cluster = { ...initial, nodes: validNodes }
+    const cluster = { ...initial, nodes: scenario.nodes }
     return settingsDraftOf(withSettings(cluster, remembered[protocol] ?? initial, registry)).own
   }
   const submit = async (event: FormEvent): Promise<void> => {
