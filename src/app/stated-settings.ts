@@ -1,6 +1,7 @@
 /** The settings that an experiment must state, so that its result can be repeated in the playground. */
 
 import type { Messages } from '../locales/index.ts'
+import { OPENING } from '../session/opening.ts'
 import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
 import { defaultOf, type Parameter, valueIn } from '../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../sim/core/scenario.ts'
@@ -22,13 +23,13 @@ export function changesFromOpening(
   const initial = initialScenarioOf(protocol, registry)
   const opening = withoutDefaults(initial, registry) as Scenario
   return ({ nodes, params }) => {
-    const bySize = declaration.paramsForSize?.(nodes, initial.params) ?? {}
+    // A value that follows the size is left out only if it is right before the size is changed, and after.
+    const bySize = [OPENING.nodes, nodes].map((size) => declaration.paramsForSize?.(size, initial.params))
     return parametersOf(declaration).filter((parameter) => {
       const { name, applies } = parameter
       if (applies?.(params) === false) return false
-      const isOther = params[name] !== (opening.params[name] ?? defaultOf(parameter, params))
-      // A value that depends on the size is left out only where it is the timeout that the page opens.
-      return name in bySize ? name !== 'tFailMs' || params[name] !== bySize[name] : isOther
+      const inMenu = opening.params[name] ?? defaultOf(parameter, params)
+      return bySize.some((sized) => params[name] !== (sized?.[name] ?? inMenu))
     })
   }
 }

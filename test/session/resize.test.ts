@@ -61,6 +61,19 @@ test.each([
   expect(scenario().params).toEqual(first)
 })
 
+test('φ accrual keeps its threshold, and accepts a longer pause in a larger cluster', async () => {
+  const { run, scenario } = visit()
+  await pickProtocol(run, 'phi')
+  for (const [nodes, pauseMs] of [
+    [12, 0],
+    [64, 500],
+    [5, 0],
+  ]) {
+    await run.resize(nodes)
+    expect(scenario().params).toMatchObject({ threshold: 8, pauseMs })
+  }
+})
+
 test.each([1000, 3000, 5000])('a timeout of %i ms that the user set stays at every size', async (ms) => {
   const { timeoutsAt, set } = visit()
   await set('tFailMs', ms)

@@ -95,10 +95,10 @@ function timeoutFor(network: Params, own: Scenario, menu: Scenario, registry: Re
   const { mainParameter, parameters, paramsForSize } = findProtocol(own, registry)
   const { nodes, params } = own
   const moved = { ...params, ...network }
-  const main = parameters.find(({ name }) => name === mainParameter?.(params, nodes).name)
-  const isSame = moved.roundMs === params.roundMs && moved.topology === params.topology
-  if (isSame || main?.kind !== 'number' || main.unit !== 'ms') return {}
+  if (moved.roundMs === params.roundMs && moved.topology === params.topology) return {}
   if (paramsForSize) return isChosenByUser(own, registry) ? {} : paramsForSize(nodes, moved)
+  const main = parameters.find(({ name }) => name === mainParameter?.(params, nodes).name)
+  if (main?.kind !== 'number' || main.unit !== 'ms') return {}
   const ms = Number(menu.params[main.name])
   const scaled = Math.round((ms * moved.roundMs) / menu.params.roundMs)
   return params[main.name] === ms

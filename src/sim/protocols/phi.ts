@@ -29,6 +29,7 @@ import { pickSome } from '../core/math/rng.ts'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/members/belief.ts'
 import { MEMBER_LIST } from '../core/members/holding.ts'
 import { gossipCandidates } from '../core/network/candidates.ts'
+import { doublings } from '../core/parameters/main-parameter.ts'
 import { before, type Params } from '../core/parameters/parameter.ts'
 import type { Declaration, Message, Outgoing, Preset, Protocol } from '../core/protocol.ts'
 import { stampEntries } from '../core/records/round-details.ts'
@@ -108,8 +109,9 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   name: 'phi',
   parameters: PHI_SETTINGS,
   mainParameter: () => ({ name: 'threshold', minimum: 1, maximum: 16, step: 1 }),
-  // With Pekko's acceptable pause of 3 s, no threshold is too low.
-  demonstrated: { pauseMs: 0 },
+  // With Pekko's acceptable pause of 3 s, no threshold is too low. But gossip has more long gaps than a normal
+  // distribution, and above 16 nodes there are enough pairs for one to occur.
+  paramsForSize: (nodes, { roundMs }) => ({ pauseMs: Math.max(0, doublings(nodes) - 4) * roundMs }),
   holds: MEMBER_LIST,
   stamp: 'heartbeat',
   beliefs: [LIVE, STALE, REMOVED],

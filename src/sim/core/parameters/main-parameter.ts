@@ -54,7 +54,7 @@ export function timeoutForSize(nodes: number, params: ScenarioParams): Params {
 }
 
 /** Returns ⌈log₂ count⌉. */
-function doublings(count: number): number {
+export function doublings(count: number): number {
   let times = 0
   for (let reached = 1; reached < count; reached *= 2) times++
   return times
