@@ -2,7 +2,6 @@
 
 import { Activity, useEffect, useRef } from 'react'
 import { useCapabilities } from '../model/capabilities.ts'
-import { lacksAgeChart } from '../model/simulated/ages.ts'
 import { useRun, useShown } from '../model/use-run.ts'
 import { loadWithRetry } from '../session/downloads.ts'
 import type { RunProps } from '../session/session.ts'
@@ -75,7 +74,6 @@ export function App({ run }: RunProps) {
   const { replay, simulation } = useShown(run)
   const protocol = useRun(run, () => run.simulation?.protocol)
   const hasFigures = protocol && (detectsFailures(protocol) || spreadsRumour(protocol))
-  const hasNoChart = useRun(run, (_, live) => live.simulation !== null && lacksAgeChart(live.simulation, t))
   const isComparing = useComparing(run)
   const canEdit = !isUnsupported('code', useCapabilities(run))
   const editorLine = useStore(page.editor, ({ line }) => (canEdit ? line : null))
@@ -114,7 +112,6 @@ export function App({ run }: RunProps) {
       data-incident={replay !== null || undefined}
       data-comparing={isComparing || undefined}
       data-figures={hasFigures || undefined}
-      data-no-chart={(hasNoChart && view === 'graph') || undefined}
       data-editing={(editorLine !== null && !Content) || undefined}
       data-breaking={dialogs.faults !== undefined || undefined}
       data-preparing={isPreparing || undefined}

@@ -48,6 +48,7 @@ import { enSuggestions } from './en/suggestions.ts'
 import { enTables } from './en/tables.ts'
 import { enTimeout } from './en/timeout.ts'
 import { enViewNames, enViews } from './en/views.ts'
+import { enWhy } from './en/why.ts'
 import { enWorkings } from './en/workings.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
@@ -101,6 +102,7 @@ export const en = {
   intro: enIntro(format),
   controls: enControls,
   ages: enAges,
+  why: enWhy(format),
   glossary: enGlossary,
   parameters: enParameters,
   numbers: enNumbers,

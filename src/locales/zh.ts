@@ -51,6 +51,7 @@ import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
 import { zhTimeout } from './zh/timeout.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
+import { zhWhy } from './zh/why.ts'
 import { zhWorkings } from './zh/workings.ts'
 
 const format = createFormat('zh-CN')
@@ -100,6 +101,7 @@ export const zh: Messages = {
   intro: zhIntro(format),
   controls: zhControls,
   ages: zhAges,
+  why: zhWhy(format),
   glossary: zhGlossary,
   parameters: zhParameters,
   numbers: zhNumbers,

@@ -112,6 +112,10 @@ export interface Cluster extends Capabilities {
   calls(): readonly Call[]
   /** How the nodes came by their entries for the focus member. Only a full trace records that. */
   news?(): News
+  /** The node whose belief about the focus member is explained; null if the topic is no failure or accusation. */
+  explained?(): number | null
+  /** The messages that led an observer to its belief about the focus member, in order of time. */
+  pathTo?(observer: number): readonly NumberedHop[]
   /** Whether the nodes follow the built-in relay rule, and whether they do so as the original system. */
   readonly relays?: boolean
   readonly isOriginal?: boolean
@@ -246,33 +250,49 @@ export interface Call {
   brings?(): readonly number[]
 }
 
-/** The messages that explain the beliefs about the focus member. */
+/** How all nodes came by their entries for the focus member, as a tree shows it. */
 export interface News {
   /** For each node, the message that last changed its entry, in the order of their delivery. */
-  readonly deliveries: readonly Delivery[]
-  /** The probe that began the accusation: the messages on their way to the member, and those that were lost. */
-  readonly probe: readonly PastMessage[]
-  /** The latest messages that were lost on the way to a node with a wrong verdict, or at the topic's partition. */
-  readonly lost: readonly PastMessage[]
+  readonly deliveries: readonly Hop[]
+  /** The direct ping that began the accusation, and its ack if that was lost. */
+  readonly probe: readonly Hop[]
+  /** The latest messages that were lost at the topic's partition. */
+  readonly lost: readonly Hop[]
 }
 
-export interface Delivery {
+/** A message of the past that helps to explain a belief. */
+export interface Hop {
   readonly from: number
   readonly to: number
   readonly seq: number
-  /** What the receiver took from it: a newer timestamp or heartbeat, or a belief. `gone` is a goodbye or a verdict. */
-  readonly content: 'stamp' | 'alive' | 'suspect' | 'failed' | 'gone'
-  /** Whether the sender has gone down and started again since. */
-  readonly isBeforeRestart: boolean
+  /** An index into the protocol's message kinds, if that is known. */
+  readonly kind?: number | undefined
+  /**
+   * What it carried: a timestamp or heartbeat, or a belief. `gone` is a goodbye or a verdict. A failed probe's
+   * messages are `probe`, or `helper` if they are indirect. `any` is whatever a partition has stopped.
+   */
+  readonly content: 'stamp' | 'alive' | 'suspect' | 'failed' | 'gone' | 'probe' | 'helper' | 'any'
+  /** Whether the network dropped it. */
+  readonly isLost: boolean
 }
 
-export interface PastMessage extends Call {
-  readonly seq: number
+export interface NumberedHop extends Hop {
+  /** The number of the sentence that ends with this hop, if one does. */
+  readonly number: number | null
 }
 
-const NO_NEWS: News = { deliveries: [], probe: [], lost: [] }
+export const NO_NEWS: News = { deliveries: [], probe: [], lost: [] }
 
 export const newsOf = perMoment((cluster) => cluster.news?.() ?? NO_NEWS)
+
+const pathsOf = perMoment(() => new Map<number, readonly NumberedHop[]>())
+
+export function pathOf(cluster: Cluster, observer: number): readonly NumberedHop[] {
+  const paths = pathsOf(cluster)
+  const path = paths.get(observer) ?? cluster.pathTo?.(observer) ?? []
+  paths.set(observer, path)
+  return path
+}
 
 export interface LabelledCall extends Call {
   /** Names the message's purpose. */

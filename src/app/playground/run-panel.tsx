@@ -5,7 +5,6 @@
 
 import { useMemo } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
-import { lacksAgeChart } from '../../model/simulated/ages.ts'
 import { useLive, useRun, useViewState } from '../../model/use-run.ts'
 import { comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
 import { isOriginalSystem } from '../../session/original-system.ts'
@@ -47,7 +46,7 @@ const PlaylistEditor = lazy(
   async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,
 )
 
-export function RunPanel({ run }: RunProps) {
+export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isExpanded?: boolean }) {
   const selected = useViewState(run, (viewState) => viewState.selected)
   const isPresenting = useViewState(run, ({ present }) => present)
   const isNarrow = useMedia(MAX_WIDTH_MD)
@@ -60,7 +59,7 @@ export function RunPanel({ run }: RunProps) {
     return (
       <>
         <PresenterActions run={run} />
-        <TopicSection run={run} />
+        <TopicSection run={run} isExpanded={isExpanded} />
         <Merge run={run} />
       </>
     )
@@ -80,7 +79,7 @@ export function RunPanel({ run }: RunProps) {
     <>
       <Prompt run={run} />
       {selected !== null && <NodeControls key={selected} run={run} node={selected} />}
-      <TopicSection run={run} />
+      <TopicSection run={run} isExpanded={isExpanded} />
       <div className="run-panel">
         <Merge run={run} />
         {!hasAllPairs && <SampleStatus run={run} />}
@@ -135,12 +134,9 @@ function Prompt({ run }: RunProps) {
 /** The step's table. While the graph shows all of its rows, it is left to screen readers. */
 function Merge({ run: handle }: RunProps) {
   const run = useLive(handle)
-  const t = useMessages()
   const isWhole = useStore(marksOf(run), ({ hasWholeMerge }) => hasWholeMerge)
   const hasGraph = legendOf(supportedViews(run)) === 'all'
-  // A presented panel without a chart is too narrow for the table.
-  const lacksRoom = run.viewState.get().present && lacksAgeChart(run, t)
-  return <MergeTable run={run} isUnseen={hasGraph && (isWhole || lacksRoom)} />
+  return <MergeTable run={run} isUnseen={hasGraph && isWhole} />
 }
 
 /**

@@ -48,7 +48,7 @@ export function SidePanel({ run, lesson }: Props) {
         {lesson}
         {lesson !== null && replay && <ReplayEvents run={run} replay={replay} />}
         {hasFindings && <ReplayPanel run={run} replay={replay} />}
-        {lesson === null && simulation && <RunPanel run={simulation} />}
+        {lesson === null && simulation && <RunPanel run={simulation} isExpanded={isExpanded} />}
       </section>
       <div className="offer-place" role="status">
         {simulation && <RepeatOffer run={simulation} place="panel" />}

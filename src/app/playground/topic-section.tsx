@@ -5,6 +5,7 @@ import { ageMeasureOf, lacksAgeChart } from '../../model/simulated/ages.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
 import { latestDetection, tradeOffOf } from '../../model/trade-off.ts'
 import { useLive } from '../../model/use-run.ts'
+import { explainedObserverOf, observerChoiceOf } from '../../model/why/observer.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
@@ -13,6 +14,7 @@ import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
+import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -21,12 +23,18 @@ import { FollowPanel } from '../../views/follow/follow-panel.tsx'
 import { lazy } from '../../views/lazy.tsx'
 import { AgeChart } from '../../views/panel/age-chart.tsx'
 import { MemberEntries } from '../../views/panel/member-entries.tsx'
+import { WhyBlock } from '../../views/panel/why-block.tsx'
 import { usePage } from '../page.ts'
 import { TradeOffFigures } from './controls/trade-off-figures.tsx'
 
 const RunBeliefChart = lazy(async () => (await import('../../views/panel/crash-chart.tsx')).RunBeliefChart)
 
-export function TopicSection({ run: handle }: RunProps) {
+interface Props extends RunProps {
+  /** Whether a phone's sheet is expanded. */
+  readonly isExpanded?: boolean
+}
+
+export function TopicSection({ run: handle, isExpanded }: Props) {
   const run = useLive(handle)
   const t = useMessages()
   const { kind, member } = topicOf(run)
@@ -37,16 +45,24 @@ export function TopicSection({ run: handle }: RunProps) {
   ) : (
     hasFigures && hasBeliefChart(run, t) && <RunBeliefChart run={run} node={member} />
   )
+  const { guide, timeout } = usePage()
+  const isGuided = useStore(guide, ({ isOpen }) => isOpen)
+  const isLow = useMedia(PHONE) && !isExpanded
+  const isHeld = useStore(timeout, (state) => state.isHeld)
+  const observer = useStore(observerChoiceOf(run.viewState), () =>
+    hasFigures ? explainedObserverOf(run) : null,
+  )
   return (
     <div className="topic" data-hold data-idle={isIdle || undefined} ref={box}>
-      {hasFigures && (
-        <>
-          <h2 className="topic-heading">
-            <Names>{headingOf(run, chart !== false, t)}</Names>
-          </h2>
-          <TradeOffFigures run={run} chart={chart} />
-        </>
+      {hasFigures && observer === null && (
+        <h2 className="topic-heading">
+          <Names>{headingOf(run, chart !== false, t)}</Names>
+        </h2>
       )}
+      {observer !== null && (
+        <WhyBlock run={run} observer={observer} member={member} isBrief={isGuided || isLow} isHeld={isHeld} />
+      )}
+      {hasFigures && <TradeOffFigures run={run} chart={chart} isChartFirst={observer !== null} />}
       {kind === 'update' && <FollowPanel run={run} />}
     </div>
   )
@@ -72,8 +88,8 @@ function isAboutNetwork(run: Run): boolean {
 }
 
 /**
- * Where there are no ages to plot, a crash or an accusation has the chart of beliefs. A presentation gives that room
- * to the picture.
+ * Where there are no ages to plot, a crash or an accusation has the chart of beliefs. A presentation has no
+ * room for it.
  */
 export function hasBeliefChart(run: Run, t: Messages): boolean {
   if (run.viewState.get().present || run.samples || !lacksAgeChart(run, t)) return false

@@ -28,7 +28,4 @@ export const enAges = {
   },
   verdict: (kind: string, observer: number, time: string): string =>
     `${nodeName(observer)} at ${time}: ${kind}`,
-  /** Accounts for the difference between the timeout and the detection time. */
-  headStart: (isAfter: boolean, time: string, lag: string | null): string =>
-    `The timeout counts from the last update, ${time} ${isAfter ? 'after' : 'before'} the crash.${lag ? ` A node then takes ${lag} to act.` : ''}`,
 }

@@ -26,6 +26,4 @@ export const zhAges: typeof enAges = {
     detection: (member) => `判定 ${nodeName(member)} 失效`,
   },
   verdict: (kind, observer, time) => `${nodeName(observer)}，${time}：${kind}`,
-  headStart: (isAfter, time, lag) =>
-    `超时从最后一次更新算起，即宕机${isAfter ? '后' : '前'} ${time}。${lag ? `到期后，节点再过 ${lag}才作出判断。` : ''}`,
 }

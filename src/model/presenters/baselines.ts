@@ -29,6 +29,7 @@ export const allToAll: Partial<Presenter> = {
 
 export const central: Partial<Presenter> = {
   purposeOf: (kind) => (kind === 'request' ? 'beat' : kind),
+  watches: (_source, observer) => observer === MONITOR,
   roleOf: (node, t) => (node === MONITOR ? t.lists.monitor : null),
   columns(source) {
     if (source.run.schedule.scenario.code) return DEFAULT_PRESENTER.columns(source)
@@ -55,7 +56,7 @@ export const central: Partial<Presenter> = {
 }
 
 /** The members that a node calls (direction 1) or monitors (direction −1), and those that it skips as dead. */
-function ringNeighbours({ run, frame }: Source, node: number, direction: number) {
+function ringNeighbours({ run, frame }: Pick<Source, 'run' | 'frame'>, node: number, direction: number) {
   const { nodes, beliefs } = frame
   const { watchers, repair } = run.schedule.scenario.params
   const [found, skipped]: [number[], number[]] = [[], []]
@@ -68,6 +69,7 @@ function ringNeighbours({ run, frame }: Source, node: number, direction: number)
 }
 
 export const ring: Partial<Presenter> = {
+  watches: (source, observer, member) => ringNeighbours(source, observer, -1).found.includes(member),
   columns: (source) => ({
     ...DEFAULT_PRESENTER.columns(source),
     explanation: source.t.sentences.rules.ring,

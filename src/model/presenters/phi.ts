@@ -9,9 +9,15 @@ import { countdownMetric } from './metrics.ts'
 import { phiDuring, phiIn, phiRules, phiTimeoutMs } from './phi-values.ts'
 import { NO_TIMEOUT, type Presenter, type Source } from './presenter.ts'
 
-const rulesOf = ({ run }: Source): PhiRules => phiRules(run.schedule.scenario.params) as PhiRules
+const rulesOf = ({ run }: Pick<Source, 'run'>): PhiRules => phiRules(run.schedule.scenario.params) as PhiRules
 
 export const phi: Partial<Presenter> = {
+  // In Pekko's cluster, a node has a φ only for the members that it monitors.
+  watches({ run, frame }, observer, member) {
+    const clock = run.schedule.monotonicOf(observer)
+    return phiIn(frame, observer * frame.nodes + member, rulesOf({ run }), clock) !== null
+  },
+
   ageMeasure(source) {
     const { scenario, monotonicOf } = source.run.schedule
     if (scenario.code) return null

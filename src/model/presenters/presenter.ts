@@ -32,6 +32,8 @@ export interface Presenter {
    * in `source.frame`; null if there is none, or while it is being fetched.
    */
   suspicionOf?(source: Source, observer: number, member: number): Suspicion | null
+  /** Whether an observer times a member out by itself. Defaults to whether the age of a stamp matters. */
+  watches?(source: Pick<Source, 'run' | 'frame'>, observer: number, member: number): boolean
   topology(source: Source): Topology
   /**
    * Whether to highlight changes to a node's row for itself. Leave it unset if that row changes every round.

@@ -5,7 +5,6 @@ import { isFailed } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { clockAt } from '../../sim/core/time/clock.ts'
 import { perTrace } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { type Outage, outagesAt } from '../../sim/trace/queries/outages.ts'
@@ -14,6 +13,7 @@ import { outOfDateAt, type Verdict, verdictsAbout } from '../../sim/trace/querie
 import { capabilitiesOf } from '../capabilities.ts'
 import type { AgeMeasure, Source } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
+import { explainedObserverOf } from '../why/observer.ts'
 
 /** Every observer in a cluster of 24. */
 const MAX_LINES = 23
@@ -47,13 +47,6 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly outages: readonly Outage[]
   /** The partitions in the plotted time, and the losses that begin in it. */
   readonly networkFaults: readonly NetworkFault[]
-  /**
-   * How long before a crash the emphasised observer's timeout began to run; negative if it began afterwards. Null
-   * unless that timeout alone explains when all had detected the crash.
-   */
-  readonly headStartMs: number | null
-  /** How long after the end of that timeout the observer acted on it, since it looks only once a tick. */
-  readonly lagMs: number
 }
 
 interface NetworkFault {
@@ -111,7 +104,7 @@ export function readAges(source: Source, member: number, spotlit?: number, holds
     top: holdsAxes ? last?.ages.top : undefined,
   }
   const { known } = charts(trace)
-  const key = `${member} ${spotlit} ${holdsAxes} ${tick}`
+  const key = `${member} ${spotlit} ${explainedAbout(source.run, member)} ${holdsAxes} ${tick}`
   if (!known.has(key)) {
     known.clear()
     known.set(key, computeAges(source, member, spotlit, kept))
@@ -119,6 +112,11 @@ export function readAges(source: Source, member: number, spotlit?: number, holds
   const ages = known.get(key) ?? null
   if (ages) memory.shown = { ages, tick, scenario, spotlit }
   return ages
+}
+
+/** The chart follows the node whose belief the panel explains, if there is one. */
+function explainedAbout(run: Source['run'], member: number): number | null {
+  return topicOf(run).member === member ? explainedObserverOf(run) : null
 }
 
 function isSameCluster(a: Scenario, b: Scenario): boolean {
@@ -158,7 +156,7 @@ function domainOf({ run }: Source, { kind, limit }: AgeMeasure, outage: Outage |
 
 /** Fits the y axis, in rounds or in units of φ. It leaves room to drag the line up, and past the highest peak. */
 function topFor(peak: number, limit: number): number {
-  const needed = Math.max(1.4 * limit, 1.1 * peak, peak + Math.min(peak, 4))
+  const needed = 1.25 * Math.max(limit, peak)
   // Round up to 4, 5, 6, 8, 10, 12 and so on, so that the axis rarely changes during playback.
   const power = 2 ** Math.floor(Math.log2(needed))
   return power * ([1, 1.25, 1.5].find((factor) => factor * power >= needed) ?? 2)
@@ -205,6 +203,7 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
   const isUp = (observer: number): boolean => frame.up[observer] === 1
   const verdictsOfLiving = verdicts.filter(({ observer }) => isUp(observer))
   const emphasised =
+    explainedAbout(source.run, member) ??
     kept?.emphasised ??
     observers.find((observer) => observer === spotlit) ??
     mostTelling(verdictsOfLiving, wrongObservers(source.run, member, observers), frame.tick) ??
@@ -221,19 +220,6 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
     linePoints(measure, observer, silences[observer] ?? [], Math.max(top, limit))
   const drawnVerdicts = verdicts.filter(({ observer }) => drawn.includes(observer))
 
-  const timing = (): Pick<Ages, 'headStartMs' | 'lagMs'> | null => {
-    const detection = verdicts.findLast(({ observer }) => observer === emphasised)
-    const span = silences[emphasised]?.at(-1)
-    if (kind === 'phi' || latest?.kind !== 'crash' || latest.endTick !== null) return null
-    if (!span || detection?.kind !== 'detection' || detection.tick !== latest.detectedTick) return null
-    const ageMs = measure.valueAt(emphasised, span, latest.tick) ?? 0
-    const tookMs = clockAt(detection.tick - latest.tick, params)
-    // A wrong clock or a pause of the observer would be a second cause.
-    const hasClockFault = schedule.activeFaults.some(({ fault }) => fault.category === 'clock')
-    const lagMs = ageMs + tookMs - limit
-    return !hasClockFault && Math.abs(lagMs) <= clockAt(1, params) + 1 ? { headStartMs: ageMs, lagMs } : null
-  }
-
   return {
     kind,
     limit,
@@ -248,7 +234,6 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
     marks: marksAmong(drawnVerdicts, emphasised, (domain[1] - fromTick) / MAX_MARKS),
     outages: outages.filter((outage) => (outage.endTick ?? endTick) > fromTick),
     networkFaults: networkFaultsBetween(schedule, fromTick, endTick),
-    ...(timing() ?? { headStartMs: null, lagMs: 0 }),
   }
 }
 

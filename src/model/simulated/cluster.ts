@@ -82,7 +82,7 @@ function actualState({ up, frozen, reason }: Frame, node: number): ActualState {
   return reason[node] === LEFT ? 'left' : 'killed'
 }
 
-const networkAt = latestPerObject((schedule: FaultSchedule, tick: number): Network => {
+export const networkAt = latestPerObject((schedule: FaultSchedule, tick: number): Network => {
   const cuts = createCuts(schedule)
   if (!cuts.any(tick)) return WHOLE_NETWORK
   // Treat every node as up, so that a killed node keeps its side and leaves no hole in the partition's

@@ -9,13 +9,11 @@ import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
 import { followedIn } from '../../session/topic/followed.ts'
 import { isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
 import { ABSENT, beliefName } from '../../sim/core/members/belief.ts'
-import { isRunning } from '../../sim/trace/frame.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
 import { traceFacts } from '../caption/facts.ts'
-import { sidesStillApart } from '../caption/partition.ts'
 import { captionOf } from '../caption/rules.ts'
-import { type Cluster, isCrowd, type Network } from '../cluster.ts'
+import { type Cluster, isCrowd } from '../cluster.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { readMemberLists } from '../lists/rows.ts'
@@ -25,12 +23,16 @@ import { describeNodeState } from '../simulated/actual-state.ts'
 import { beliefsShown, describeBelief, describeCell } from '../simulated/beliefs.ts'
 import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
 import { relays } from '../simulated/relay.ts'
+import { explainedObserverOf } from '../why/observer.ts'
+import { causesOf } from '../why/path.ts'
+import { numberedHops } from '../why/sentences.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { tracedNews } from './news.ts'
 import { retriedSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
+import { topicSidesOf } from './topic-sides.ts'
 
 export function readTracedCluster(run: Run, t: Messages): Cluster {
   const { protocol, trace } = run
@@ -61,7 +63,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const metric = presenter.metric({ run, frame, t }, entries)
   const parts = simulatedParts(run, t)
   const isFocusInTrouble = parts.detectsFailures && (parts.network.sides !== null || isTroubled(run, focus))
-  const topicSides = isFocusInTrouble ? topicSidesOf(run, parts.network) : undefined
+  const topicSides = isFocusInTrouble ? topicSidesOf(run) : undefined
   const isUntouched = showsOpening(run)
   // A shade is about one member, which means nothing to a newcomer until they have selected one. The original
   // system's key has no room to explain it.
@@ -112,7 +114,9 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     spread,
     messages: () => tracedMessages(run, lists, focus),
     calls: () => (isChoosing(run) ? [] : tracedCalls(run)),
-    news: () => tracedNews(run, { focus, topicSides, checkVerdict: lists.checkVerdict }),
+    news: () => tracedNews(run, { focus, topicSides }),
+    explained: () => explainedObserverOf(run),
+    pathTo: (observer) => numberedHops(causesOf(run, observer, focus)).flat(),
     isAboutFailure: () => isAboutFailure(run),
     relays: relays(run, focus),
     isOriginal,
@@ -132,15 +136,6 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     describePair: (pair) => describeCell(run, pair, t),
     caption: () => captionOf(traceFacts({ run, lists, spread, reading }, t), t),
   }
-}
-
-/** A partition gives way to a topic of one member, and to the dial, which has one member at its centre. */
-function topicSidesOf(run: Run, network: Network): Cluster['topicSides'] {
-  const { frame, viewState } = run
-  const { kind, member } = topicOf(run)
-  if (kind === 'member' || kind === 'update' || viewState.get().arrange === 'age') return undefined
-  const sides = isRunning(frame, member) && (network.sides ?? sidesStillApart(run))
-  return sides && frame.up.some((isUp, node) => isUp && sides[node] !== sides[member]) ? sides : undefined
 }
 
 /** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */

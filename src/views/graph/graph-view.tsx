@@ -17,7 +17,7 @@ import {
 } from 'react'
 import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
-import { chartedObserverOf } from '../../model/simulated/charted-observer.ts'
+import { ringedNodeOf } from '../../model/simulated/ringed-node.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
@@ -57,10 +57,17 @@ export function GraphView({ run }: SessionProps) {
   const hasHandle = timeout.slider !== null
   // On a phone the chart is out of sight, and its mark would be a riddle.
   const isPhone = useMedia(PHONE)
-  const charted = useStore(chartedObserverOf(run.viewState), ({ observer }) => (isPhone ? null : observer))
+  const ringed = useStore(ringedNodeOf(run.viewState))
   const page = useMemo(
-    () => ({ t, compared, sideA, charted, dial: hasHandle ? { axis, line, value, isHeld } : undefined }),
-    [t, compared, sideA, charted, hasHandle, axis, line, value, isHeld],
+    () => ({
+      t,
+      compared,
+      sideA,
+      charted: isPhone ? null : ringed.charted,
+      hasSentences: ringed.hasSentences,
+      dial: hasHandle ? { axis, line, value, isHeld } : undefined,
+    }),
+    [t, compared, sideA, isPhone, ringed, hasHandle, axis, line, value, isHeld],
   )
   const renderer = useRenderer(run, stage, page)
   const pointer = useGraphPointer(run, renderer)

@@ -10,7 +10,7 @@ import { perObject } from '../../sim/core/per-object.ts'
 import { cutLinks } from './layers/faults.ts'
 import { endsAtStoppedNode } from './layers/messages.ts'
 import { hasDots } from './layers/nodes.ts'
-import { chartedNode } from './layers/outlines.ts'
+import { ringedNode } from './layers/outlines.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
 import { timerShapes } from './layers/timers.ts'
@@ -104,9 +104,10 @@ function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; r
 }
 
 function marksIn(input: SceneInput): string[] {
-  const { cluster, level, messages, calls, kinds, speech } = input
+  const { cluster, level, messages, calls, kinds, speech, path } = input
   const hasUsefulCalls = input.isThinned && calls.some(({ isSeedRetry }) => !isSeedRetry)
   const { deliveries = [], probe = [], lost = [] } = input.news ?? {}
+  const hops = [...deliveries, ...probe, ...lost, ...path]
   const { order, network, spread, step, merge, lists } = cluster
   const links = drawnLinks(input).flatMap(({ states }) => (states ? [states] : []))
   const linkStates = new Set(links.map((ends) => (ends.some(isGivenUp) ? 'broken' : ends[0])))
@@ -117,8 +118,10 @@ function marksIn(input: SceneInput): string[] {
   const { latest, earlier, wasted } = spreadLines(input)
   const rings = [...ringsShown(input).values()].flat()
   const isShown = {
-    probe: probe.length > 0,
-    charted: chartedNode(input) !== null,
+    probe: hops.some(({ content }) => content === 'probe'),
+    numbers: path.length > 0 && input.hasSentences === true,
+    explained: path.length > 0,
+    charted: path.length === 0 && ringedNode(input) !== null,
     call: calls.length > 0 && !spread && !input.isThinned,
     'useful call': hasUsefulCalls && level === 'table',
     'focus call': hasUsefulCalls && level !== 'table',
@@ -158,7 +161,8 @@ function marksIn(input: SceneInput): string[] {
     stream: messages.some(({ isStream }) => isStream),
     'state lost':
       messages.some((message) => message.loss !== null && isCrossedOut(message)) ||
-      [...calls, ...probe, ...lost, ...(step?.calls ?? []), ...(step?.earlier ?? [])].some(
+      hops.some(({ isLost }) => isLost) ||
+      [...calls, ...(step?.calls ?? []), ...(step?.earlier ?? [])].some(
         (call) => call.isLost && isCrossedOut(call),
       ),
     'state cut': cutLinks(input).length > 0,
@@ -167,7 +171,7 @@ function marksIn(input: SceneInput): string[] {
   return [
     ...Object.keys(isShown).filter((name) => isShown[name as keyof typeof isShown]),
     ...entries.labels,
-    ...deliveries.map(({ content }) => `told ${content}`),
+    ...hops.flatMap(({ content, isLost }) => (isLost ? [] : `told ${content}`)),
     ...rings.map(({ belief, isWrong }) => markOf(belief, isWrong)),
     // Viewed as one node, the others do not show their real state.
     ...[...(input.observer === null ? states : [cluster.state(input.observer)])].flatMap(

@@ -4,7 +4,7 @@ import type { Messages } from '../../locales/index.ts'
 import { groupsOf } from '../../model/cards/stance.ts'
 import { type Cluster, newsOf } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
-import { hasSuspicionTree, layoutFor } from './arrangements.ts'
+import { layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
 import { isHoneycomb } from './layout/honeycomb.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
@@ -90,19 +90,11 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): str
   return sentences.filter(Boolean).join(t.steps.space)
 }
 
-/** Says which few of its arrows a honeycomb shows. */
+/** Says which few of its calls a healthy honeycomb shows. */
 function honeycombKey(cluster: Cluster, { picture }: Messages): string {
-  const { focus, topicSides, spread, step, motion } = cluster
-  if (!isHoneycomb(cluster) || motion !== 'still' || topicSides || spread || step) return ''
-  if (!cluster.isFocusInTrouble) {
-    const hasCalls = cluster.calls().some(({ from, to }) => from === focus || to === focus)
-    return hasCalls && isBetweenRounds(cluster) ? picture.ownCalls(focus) : ''
-  }
-  const { deliveries, probe } = newsOf(cluster)
-  if (probe.length > 0) return hasSuspicionTree(cluster) ? picture.offersTree : ''
-  return deliveries.some(({ from, content }) => from === focus && content === 'stamp')
-    ? picture.firstHops(focus)
-    : ''
+  const { focus, isFocusInTrouble, spread, step } = cluster
+  if (!isHoneycomb(cluster) || !isBetweenRounds(cluster) || isFocusInTrouble || spread || step) return ''
+  return cluster.calls().some(({ from, to }) => from === focus || to === focus) ? picture.ownCalls(focus) : ''
 }
 
 /** Returns the caption of an exported graph, with the rule and the key if the stage shows them. */

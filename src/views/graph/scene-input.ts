@@ -6,10 +6,13 @@ import { shortKindName } from '../../locales/label.ts'
 import {
   type Call,
   type Cluster,
-  type Delivery,
+  type Hop,
   isCrowd,
   type News,
+  NO_NEWS,
+  type NumberedHop,
   newsOf,
+  pathOf,
   type ShownMessage,
 } from '../../model/cluster.ts'
 import type { ComparedRun } from '../../model/compared-run.ts'
@@ -54,6 +57,8 @@ export interface SceneContext {
   readonly dial?: DialScale & { readonly isHeld: boolean }
   /** The node whose line the side panel's chart follows. */
   readonly charted?: number | null
+  /** Whether the side panel's sentences are in view, so that a path can refer to them by number. */
+  readonly hasSentences?: boolean
   /** Overrides the player's playback speed, for an exported animation. */
   readonly roundsPerSecond?: number
 }
@@ -69,8 +74,11 @@ export interface SceneInput extends Staging, SceneContext {
   readonly calls: readonly Call[]
   /** Whether only the calls and messages that bring something newer are drawn in full. */
   readonly isThinned: boolean
-  /** The messages that explain the beliefs. Where they are drawn, they take the place of the calls. */
+  /** Set where the picture explains beliefs instead of showing the calls. It has arrows only in a tree or a partition. */
   readonly news: News | null
+  /** The node whose belief is explained, and the messages that led to it. */
+  readonly explained: number | null
+  readonly path: readonly NumberedHop[]
   readonly walls: readonly Wall[]
   /** Whether the cursor is paused at the end of a round. The picture then summarises that round. */
   readonly isRoundOver: boolean
@@ -103,6 +111,10 @@ export function sceneInputOf(
   const { motion, spread, step } = cluster
   const isRoundOver = isBetweenRounds(cluster)
   const news = showsNews(cluster, staging, observer) ? shownNews(cluster, staging, muted) : null
+  // A race has two pictures, and no room for their sentences.
+  const explained =
+    news && staging.layoutName !== 'tree' && !context.compared ? (cluster.explained?.() ?? null) : null
+  const path = explained === null ? [] : pathOf(cluster, explained).filter((hop) => isUnmuted(hop, muted))
   const own = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
   const isThinned = cluster.relays === true && motion === 'still' && !spread
@@ -133,7 +145,8 @@ export function sceneInputOf(
   const isCallShown = ({ from, to, isLost }: Call): boolean =>
     spread ? isLost && cluster.observes(to) && spread.has(from) !== spread.has(to) : !isOffTopic({ from, to })
   const isMessageShown = (message: ShownMessage): boolean => {
-    if (news && motion === 'still') return !isRoundOver
+    // A picture shows one time, so nothing is in flight among arrows of the past.
+    if (news && motion === 'still') return !isRoundOver && path.length + news.deliveries.length === 0
     if (!spread) return !isLateReply(message) && !(isRoundOver && isOffTopic(message))
     return message.isNews || (!isRoundOver && (spread.has(message.from) || spread.has(message.to)))
   }
@@ -166,6 +179,8 @@ export function sceneInputOf(
         : shown(cluster.calls().filter(isCallShown)).filter(({ isSpare }) => !isSpare),
     isThinned,
     news,
+    explained,
+    path,
     walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,
     isSlow: isNextRound || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
@@ -177,7 +192,7 @@ export function sceneInputOf(
   }
 }
 
-/** Whether the arrows show how the nodes came by their entries. A tree always does, because they are its branches. */
+/** Whether the arrows show how nodes came by their beliefs. A tree always does, because they are its branches. */
 function showsNews(cluster: Cluster, { layoutName, level }: Staging, observer: number | null): boolean {
   const { news, spread, motion, step, isFocusInTrouble, topicSides, network } = cluster
   if (!news || spread || layoutName === 'age') return false
@@ -189,19 +204,20 @@ function showsNews(cluster: Cluster, { layoutName, level }: Staging, observer: n
   )
 }
 
-/** All the arrows in a honeycomb would be a tangle, so it shows only where the news began. A tree has no room for helpers. */
-function shownNews(cluster: Cluster, { layout, layoutName }: Staging, muted: Muted): News {
+function shownNews(cluster: Cluster, { layoutName }: Staging, muted: Muted): News {
+  // Within a round, a partition's messages are drawn as they are, and the lost ones have their crosses already.
+  if (layoutName !== 'tree' && !(cluster.topicSides && isBetweenRounds(cluster))) return NO_NEWS
   const { deliveries, probe, lost } = newsOf(cluster)
-  const isShown = ({ kind }: Call): boolean => !muted.kinds.has(kind ?? -1)
-  const isDirect = ({ from, to }: Call): boolean =>
-    [from, to].every((node) => node === cluster.focus || node === probe[0]?.from)
-  const isFirstHop = ({ from, content }: Delivery): boolean => from === cluster.focus && content === 'stamp'
+  const isShown = (hop: Hop): boolean => isUnmuted(hop, muted)
   return {
-    deliveries: layout.isHoneycomb ? deliveries.filter(isFirstHop) : deliveries,
-    probe: probe.filter((message) => isShown(message) && (layoutName !== 'tree' || isDirect(message))),
-    // Within a round, the messages are drawn as they are, and the lost ones have their crosses already.
+    deliveries,
+    probe: probe.filter(isShown),
     lost: isBetweenRounds(cluster) ? lost.filter(isShown) : [],
   }
+}
+
+function isUnmuted({ kind }: Hop, muted: Muted): boolean {
+  return !muted.kinds.has(kind ?? -1)
 }
 
 /** Keeps at most `MAX_MESSAGES` items, from all parts of the list. */

@@ -17,9 +17,9 @@ import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
 import { listBoxesOf, listShapes } from './layers/lists.ts'
 import { lossLabel, messageShapes } from './layers/messages.ts'
-import { crossBoxes, newsArrows, newsLabels, newsShapes, probeBoxes } from './layers/news.ts'
+import { crossBoxes, newsArrows, newsLabels, newsShapes, pathBoxes } from './layers/news.ts'
 import { nodeShapes } from './layers/nodes.ts'
-import { nameTags, notToldTag, outlineShapes } from './layers/outlines.ts'
+import { nameTags, notToldTag, outlineShapes, ringShapes } from './layers/outlines.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
 import { sharedShades } from './layers/shared-bubbles.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
@@ -78,13 +78,14 @@ export function graphScene(input: SceneInput): GraphScene {
     const label = list.some(isLabel) ? (titleOf?.(node) ?? null) : null
     if (texts.length > 0) groups.push({ kind: 'list', label, shapes: texts })
   }
-  shapes.push(...timerShapes(input))
+  // The ring comes first, so that it does not hide its node's timer.
+  shapes.push(...ringShapes(input), ...timerShapes(input))
   const tags = nameTags(input)
   const crosses = crossBoxes(input, arrows)
   const names = [...(input.speech ? [...badges.values()].flat() : []), ...tags]
     .filter(isLabel)
     .map(boxOfLabel)
-  const bubbles = bubblesOf(input, [...names, ...crosses, ...probeBoxes(input, arrows)])
+  const bubbles = bubblesOf(input, [...names, ...crosses, ...pathBoxes(input, arrows)])
   const bubbleBoxes = bubbles.map(({ box }) => box)
   const signs = bubbles.filter(({ form }) => form === 'sign')
   for (const sign of signs) shapes.push(...sign.shapes)

@@ -3,7 +3,6 @@
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
-import type { Delivery } from '../../model/cluster.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
@@ -21,7 +20,7 @@ import {
 } from '../../sim/core/members/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
-import { NEWS_INKS } from '../graph/layers/news.ts'
+import { UPDATE_INKS } from '../graph/layers/news.ts'
 import { marksOf } from '../graph/marks.ts'
 import { styleOf } from '../graph/styles.ts'
 import { type Mark, matrixLegendItems } from '../matrix/legend-items.ts'
@@ -73,6 +72,7 @@ export function legendItems(
     ...stateItems(t, ['lost', 'frozen', 'cut', 'slow', 'clock', 'left', 'absent']),
     { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.wall },
     ...beliefItems(run, t),
+    { name: 'explained', sign: LEGEND_SYMBOLS.charted, text: t.picture.legend.explained },
     { name: 'charted', sign: LEGEND_SYMBOLS.charted, text: t.picture.legend.charted },
   ])
   const { names } = marksOf(run).get()
@@ -88,14 +88,15 @@ export function legendItems(
 }
 
 function newsItems({ picture: { legend } }: Messages): LegendItems {
-  const contents = Object.keys(NEWS_INKS) as Delivery['content'][]
+  const contents = Object.keys(UPDATE_INKS) as (keyof typeof UPDATE_INKS)[]
   return [
     ...contents.map((content) => ({
       name: `told ${content}`,
-      sign: toldSymbol(NEWS_INKS[content]),
+      sign: toldSymbol(UPDATE_INKS[content]),
       text: legend.told[content],
     })),
     { name: 'probe', sign: LEGEND_SYMBOLS.call, text: legend.probe },
+    { name: 'numbers', sign: LEGEND_SYMBOLS.number, text: legend.numbers },
   ]
 }
 

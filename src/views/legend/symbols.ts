@@ -97,6 +97,10 @@ export const LEGEND_SYMBOLS = {
     pen.strokes([-8, 0, 1, 0], 'follow', 1.75, [3, 2])
     pen.strokes([1, -3.5, 8, 0, 8, 0, 1, 3.5, 1, 3.5, 1, -3.5], 'follow', 1)
   }),
+  number: all(
+    circle(7, 'ink', 'ink', 1),
+    drawn((pen) => pen.text('1', 0, 0, { size: 11, bold: true, anchor: 'middle', ink: 'paper' })),
+  ),
   wasted: link('soft', [1.5, 3]),
   rounds: all(
     circle(7, 'paper', 'follow', 1.25),

@@ -4,8 +4,8 @@ import { greatest, line, sort, ticks } from 'd3'
 import { useEffect } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import { type AgePoint, type Ages, ageMeasureOf, readAges } from '../../model/simulated/ages.ts'
-import { chartedObserverOf } from '../../model/simulated/charted-observer.ts'
 import { observerInStep } from '../../model/simulated/current-step.ts'
+import { ringedNodeOf } from '../../model/simulated/ringed-node.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import type { LiveProps } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
@@ -21,9 +21,9 @@ import { useEased } from '../timeout/use-eased.ts'
 import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 
 /** The axes take 36 px of this. */
-const HEIGHT_PX = 188
+const HEIGHT_PX = 156
 /** A presentation has larger type, and shares its column with a node's actions. */
-const PRESENTED_HEIGHT_PX = 132
+const PRESENTED_HEIGHT_PX = 112
 /** The handle's knob is mostly in the margin, where it covers no line. */
 const KNOB_OUTSET_PX = 5
 /** The line's label and the marks need the rest of the plot's height. */
@@ -53,12 +53,12 @@ export function AgeChart({ run, node }: NodeProps) {
 function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; readonly timeout: Timeout }) {
   const { ages: t, format } = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
-  const { kind, member, limit, emphasised, lines, headStartMs, lagMs } = ages
-  const charted = chartedObserverOf(run.viewState)
+  const { kind, member, limit, emphasised, lines } = ages
+  const ringed = ringedNodeOf(run.viewState)
   useEffect(() => {
-    charted.set({ observer: emphasised })
-    return () => charted.set({ observer: null })
-  }, [charted, emphasised])
+    ringed.set({ charted: emphasised })
+    return () => ringed.set({ charted: null })
+  }, [ringed, emphasised])
   const heading = t.heading[kind](member, emphasised)
   const [before = '', after = ''] = heading.split(new RegExp(`\\b${nodeName(emphasised)}\\b`))
   const { params } = run.schedule.scenario
@@ -70,7 +70,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
   const toTick = useEased(ages.domain[1], timeout.isHeld)
   // The line's label takes two rows: its value, and its name above that.
   const isClear = (value: number): boolean =>
-    value < timeout.line - 0.12 * top || value > timeout.line + 0.26 * top
+    value < timeout.line - 0.16 * top || value > timeout.line + 0.36 * top
   const describe = kind === 'phi' ? format.number : format.exactSeconds
   const series = VERDICT_STYLES.map(
     (style): Series => ({
@@ -133,15 +133,6 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
       {!lines.get(emphasised)?.length && (
         <p className="note">
           <Names>{t.noLine(emphasised, member)}</Names>
-        </p>
-      )}
-      {headStartMs !== null && (headStartMs !== 0 || lagMs > 0) && (
-        <p className="note">
-          {t.headStart(
-            headStartMs < 0,
-            format.exactSeconds(Math.abs(headStartMs)),
-            lagMs > 0 ? format.exactSeconds(lagMs) : null,
-          )}
         </p>
       )}
     </section>

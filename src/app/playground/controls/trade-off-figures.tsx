@@ -18,11 +18,13 @@ import './trade-off-figures.css'
 interface Props extends RunProps {
   /** A lesson asks about the whole run and, if some nodes are slow, about the false positives on the others. */
   readonly isInLesson?: boolean
-  /** It follows the large figure. Whatever varies in height comes after it. */
+  /** Whatever varies in height comes after it. */
   readonly chart?: ReactNode
+  /** Whether the chart precedes the large figure, because it continues the sentences above it. */
+  readonly isChartFirst?: boolean
 }
 
-export function TradeOffFigures({ run: handle, isInLesson, chart }: Props) {
+export function TradeOffFigures({ run: handle, isInLesson, chart, isChartFirst }: Props) {
   const page = usePage()
   const run = useLive(handle)
   const t = useMessages()
@@ -50,11 +52,12 @@ export function TradeOffFigures({ run: handle, isInLesson, chart }: Props) {
   const isIdle = before === null && detection === null && givenUp + suspected === 0
   return (
     <>
+      {isChartFirst && chart}
       <div className="trade-off" data-hold={isInLesson} data-idle={isIdle || undefined}>
         <FigureList as="dl" figures={large} />
       </div>
       {isOnlySuspected && <p className="figure-notes">{t.controls.figures.notAVerdict}</p>}
-      {chart}
+      {!isChartFirst && chart}
       {small.length > 0 && (
         <div className="small-figure">
           <FigureList as="dl" figures={small} />

@@ -1,12 +1,11 @@
 /**
- * Draws how the nodes came by their entries for the focus member: an arrow from the node that told each, the probe that
- * began a suspicion, and the messages that were lost.
+ * Draws messages of the past: the numbered path that led one node to its belief, the branches of a tree, and the
+ * messages that a partition has stopped.
  */
 import { cross, greatest, groups, least, min, range, sort } from 'd3'
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
-import { type Delivery, isCrowd, LOST_AT, type News, type PastMessage } from '../../../model/cluster.ts'
-import { isFailed } from '../../../sim/core/members/belief.ts'
-import { type Curve, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
+import { type Hop, LOST_AT, type NumberedHop } from '../../../model/cluster.ts'
+import { type Curve, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import {
   type Box,
   boxAround,
@@ -17,6 +16,7 @@ import {
   offsetFrom,
   type Point,
 } from '../../../ui/draw/geometry.ts'
+import { createPen } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
@@ -24,95 +24,52 @@ import { listBox, RING_REACH, squareAt, turned } from '../layout/list-placement.
 import { curved, shareFlown } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { type ArrowStyle, plainArrowStyle, toldArrows, toldRoute } from '../told-arrows.ts'
-import { arrowSize, endsAtStoppedNode, lossMark } from './messages.ts'
+import { disc } from './body.ts'
+import { arrowSize, lossMark } from './messages.ts'
 
-export const NEWS_INKS: Readonly<Record<Delivery['content'], Ink>> = {
+export const UPDATE_INKS = {
   stamp: 'follow',
   alive: 'follow',
   suspect: BELIEF_LOOKS.suspicion.fill,
   failed: BELIEF_LOOKS.verdict.fill,
   gone: BELIEF_LOOKS.verdict.fill,
+} as const satisfies Partial<Record<Hop['content'], Ink>>
+
+export function inkOfHop({ content, isLost }: Hop): Ink {
+  if (content === 'helper') return 'soft'
+  return isLost || content === 'probe' || content === 'any' ? 'ink' : UPDATE_INKS[content]
 }
 
-/** At full strength, a node that has stopped would seem to send, and an expired timestamp would seem fresh. */
-const FADED = 0.45
-const HELPER_OPACITY = 0.55
+/** The line widths, relative to a followed update's. A tree has many arrows, and a path few. */
+const WIDTHS = { path: 2.2, other: 1.2 }
 
 interface NewsArrow {
+  readonly hop: Hop | NumberedHop
+  /** A lost message's route ends at its cross. */
   readonly route: Curve
   readonly style: ArrowStyle
-  /** A lost message ends at its cross. */
-  readonly isLost: boolean
-  /** The ways to label it, the longest first. Of the arrows with the same label, only one shows it. */
-  readonly labels: readonly string[]
 }
 
 export function newsArrows(input: SceneInput): NewsArrow[] {
-  const { news } = input
+  const { news, path } = input
   if (!news) return []
-  const senders = new Map(news.deliveries.map(({ from, to }) => [to, from]))
-  const routeOf = ({ from, to }: Delivery | PastMessage): Curve =>
-    toldRoute(input, from, to, senders.get(from))
-  const arrows = news.deliveries.map((delivery) => deliveryArrow(input, delivery, routeOf(delivery)))
-  const failed = [...news.probe, ...news.lost]
-  const isCrossedOut = (message: PastMessage): boolean => message.isLost && !endsAtStoppedNode(input, message)
+  const plain = plainArrowStyle(input)
+  const told = [...news.deliveries, ...path].filter(({ isLost }) => !isLost)
+  const senders = new Map(told.map(({ from, to }) => [to, from]))
+  const arrowOf = (hop: Hop): NewsArrow => {
+    const isBold = path.length > 0 && hop.content !== 'helper'
+    const width = WIDTHS[isBold ? 'path' : 'other'] * plain.width
+    const head = isBold ? Math.max(1.25 * plain.head, 4.5 * width) : plain.head
+    const route = toldRoute(input, hop.from, hop.to, senders.get(hop.from))
+    return { hop, route, style: { ...plain, ink: inkOfHop(hop), width, head } }
+  }
+  const arrows = news.deliveries.map(arrowOf)
   // The crosses come last, because they make way for everything else.
-  for (const message of sort(failed, isCrossedOut)) {
-    const isLost = isCrossedOut(message)
-    const route = clearRoute(input, routeOf(message), isLost, arrows)
-    arrows.push({ route, isLost, ...lookOfFailed(input, news, message, isLost) })
+  for (const hop of sort([...news.probe, ...news.lost, ...path], ({ isLost }) => isLost)) {
+    const arrow = arrowOf(hop)
+    arrows.push({ ...arrow, route: clearRoute(input, arrow.route, hop.isLost, arrows) })
   }
   return arrows
-}
-
-function deliveryArrow(input: SceneInput, delivery: Delivery, route: Curve): NewsArrow {
-  const { cluster, t } = input
-  const { from, to, content, isBeforeRestart } = delivery
-  const words = t.picture.news
-  const plain = plainArrowStyle(input)
-  const arrow = (opacity: number, ...labels: string[]): NewsArrow => {
-    const style = { ...plain, ink: NEWS_INKS[content], width: 1.2 * plain.width, opacity }
-    return { route, isLost: false, style, labels }
-  }
-  const state = isBeforeRestart ? 'restarted' : cluster.state(from)
-  if (state === 'killed' || state === 'paused' || state === 'left' || state === 'restarted')
-    return arrow(FADED, words.sentBefore[state], words.sentEarlier)
-  const member = cluster.name(cluster.focus)
-  const kind = cluster.lists?.headings.value ?? ''
-  if (content === 'stamp' && isFailed(cluster.belief(to, cluster.focus)))
-    return arrow(FADED, words.tooOld(member, kind), words.old)
-  if (content === 'stamp' && !cluster.observes(cluster.focus))
-    return arrow(1, words.earlier(member, kind), words.stamp(member, kind))
-  return arrow(1, words[content](member, kind))
-}
-
-function lookOfFailed(
-  input: SceneInput,
-  { probe }: News,
-  message: PastMessage,
-  isLost: boolean,
-): Pick<NewsArrow, 'style' | 'labels'> {
-  const { cluster, kinds, t } = input
-  const { news: words, lost } = t.picture
-  const { from, to, kind, isLost: hasFailed } = message
-  const plain = plainArrowStyle(input)
-  if (!probe.includes(message))
-    return {
-      style: { ...plain, ink: 'ink', width: 1.2 * plain.width },
-      labels: cluster.topicSides ? [lost] : [words.lostTo(cluster.name(to)), lost],
-    }
-  const prober = probe[0]?.from
-  const name = kinds[kind ?? -1]?.name ?? ''
-  if ([from, to].every((node) => node === prober || node === cluster.focus)) {
-    // A ping to a node that is down has no cross, and has not arrived either.
-    const labels = isLost ? [words.lost(name), lost] : [hasFailed ? name : words.arrived(name)]
-    return { style: { ...plain, ink: 'ink', width: 1.5 * plain.width }, labels }
-  }
-  const style = { ...plain, ink: 'ink', opacity: HELPER_OPACITY } as const
-  // Between a honeycomb's rows, these labels would cover the ping.
-  if (input.layout.isHoneycomb) return { style, labels: [] }
-  if (isLost) return { style, labels: [words.alsoLost] }
-  return { style, labels: from === prober ? [words.helper] : [] }
 }
 
 /** How far to bend a route, in node radii, and where to put its cross. A cross near its receiver shows whom it was for. */
@@ -163,77 +120,121 @@ function pointsOn(route: Curve): Point[] {
 }
 
 export function newsShapes(input: SceneInput, arrows: readonly NewsArrow[]): Shape[] {
-  const alike = groups(arrows, ({ style, isLost }) => JSON.stringify([style, isLost]))
+  const alike = groups(arrows, ({ style, hop }) => JSON.stringify([style, hop.isLost]))
   return alike.flatMap(([, group]) => {
-    const { style, isLost } = group[0] as NewsArrow
+    const { style, hop } = group[0] as NewsArrow
     const routes = group.map(({ route }) => route)
-    if (!isLost) return toldArrows(routes, style)
-    const shafts = { ...curved(routes, style.ink, style.width), opacity: style.opacity }
-    return [shafts, ...routes.map(([, , end]) => lossMark(end, arrowSize(input)))]
+    if (!hop.isLost) return toldArrows(routes, style)
+    return [
+      curved(routes, style.ink, style.width),
+      ...routes.map(([, , end]) => lossMark(end, arrowSize(input))),
+    ]
   })
 }
 
-/** A crowd has no open middle, so its bubbles must make way for the probe. */
-export function probeBoxes({ cluster, news }: SceneInput, arrows: readonly NewsArrow[]): Box[] {
-  if (!isCrowd(cluster) || !news?.probe.length) return []
-  const probe = arrows.filter(({ style }) => style.ink === 'ink' && style.opacity !== HELPER_OPACITY)
-  return probe.flatMap(({ route }) => pointsOn(route).map((point) => squareAt(point, 2)))
+/** Returns boxes along the path, which bubbles should not cover. */
+export function pathBoxes({ path }: SceneInput, arrows: readonly NewsArrow[]): Box[] {
+  if (path.length === 0) return []
+  return arrows.flatMap(({ route }) => pointsOn(route).map((point) => squareAt(point, 2)))
 }
 
 export function crossBoxes(input: SceneInput, arrows: readonly NewsArrow[]): Box[] {
-  return arrows.flatMap(({ isLost, route }) => (isLost ? squareAt(route[2], 0.7 * arrowSize(input)) : []))
+  return arrows.flatMap(({ hop, route }) => (hop.isLost ? squareAt(route[2], 0.7 * arrowSize(input)) : []))
+}
+
+/** Numbers a path if its sentences are in view. Otherwise it gets one label, as do a partition's lost messages. */
+export function newsLabels(input: SceneInput, arrows: readonly NewsArrow[], taken: readonly Box[]): Shape[] {
+  const { positions, radius, cluster, path, hasSentences, t } = input
+  if (cluster.motion !== 'still') return []
+  const obstacles = [
+    ...withGap(taken, 2),
+    ...withGap(positions, RING_REACH * radius),
+    ...crossBoxes(input, arrows),
+  ]
+  if (path.length > 0 && hasSentences) return numberShapes(input, arrows, obstacles)
+  const content = path.findLast((hop) => hop.content !== 'helper')?.content ?? 'any'
+  const alike = arrows.filter(({ hop }) => hop.content === content)
+  if (content === 'any' || content === 'helper')
+    return labelShapes(input, t.picture.lost, alike, arrows, obstacles)
+  const text = t.picture.news[content](cluster.name(cluster.focus), cluster.lists?.headings.value ?? '')
+  const delivered = alike.filter(({ hop }) => !hop.isLost)
+  return labelShapes(input, text, delivered.length > 0 ? delivered : alike, arrows, obstacles)
+}
+
+const NUMBER = { radius: 9, size: 12 }
+/** Where a number or a label may go along its arrow. */
+const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
+
+function numberShapes(
+  { viewport }: SceneInput,
+  arrows: readonly NewsArrow[],
+  taken: readonly Box[],
+): Shape[] {
+  const obstacles = [...taken]
+  const reach = NUMBER.radius * viewport.textScale
+  return arrows.flatMap((arrow): Shape[] => {
+    const { hop, route, style } = arrow
+    if (!('number' in hop) || hop.number === null) return []
+    // On a short arrow it would hide the shaft or the head.
+    const isShort = distance(route[0], route[2]) < 4 * reach + 2 * style.head
+    const aside = reach + style.head / 2
+    const boxes = cross(isShort ? [aside, -aside] : [0, aside, -aside], SHARES, (offset, share) =>
+      squareAt(offsetFrom(pointOn(route, share), headingOn(route, share), 0, offset), reach),
+    )
+    const others = arrows.flatMap((other) => (other === arrow ? [] : pointsOn(other.route)))
+    const box =
+      firstClear(boxes, [...obstacles, ...withGap(others, reach)], viewport.room) ??
+      firstClear(boxes, [...obstacles, ...withGap(others, 1)], viewport.room) ??
+      firstClear(boxes, obstacles, viewport.room) ??
+      (boxes[0] as Box)
+    obstacles.push(box)
+    const centre = centreOf(box)
+    // Amber is too pale for light letters.
+    const isPale = style.ink === UPDATE_INKS.suspect
+    const shapes: Shape[] = [
+      disc(centre, reach, isPale ? 'paper' : style.ink, isPale ? style.ink : 'paper', isPale ? 2 : 1),
+    ]
+    const look = { size: NUMBER.size, bold: true, anchor: 'middle', ink: isPale ? 'ink' : 'paper' } as const
+    createPen(shapes, centre, viewport.textScale).text(String(hop.number), 0, 0, look)
+    return shapes
+  })
 }
 
 const LABEL_SIZE = 11.5
 const LABEL_STYLE = { opacity: 0.9, lineHeight: 14, padding: { x: 3, y: 0 } }
-/** Where a label may go: along its arrow, or around its cross. */
-const LABEL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
-/** A label may lie across one or two arrows, but not along one. */
-const MAX_HIDDEN_POINTS = 7
 const AROUND = range(8).map((eighths) => turned({ x: 1, y: 0 }, eighths / 8))
 
-/** Writes each label once, at one of its arrows. It covers nothing in `taken`, and as little of other arrows as it can. */
-export function newsLabels(input: SceneInput, arrows: readonly NewsArrow[], taken: readonly Box[]): Shape[] {
-  const { positions, radius, viewport, cluster } = input
-  if (cluster.motion !== 'still') return []
-  const crossReach = 0.7 * arrowSize(input)
-  const obstacles = [...withGap(taken, 2), ...withGap(positions, RING_REACH * radius)]
-  const crosses = crossBoxes(input, arrows)
-  const points = arrows.flatMap((arrow) => pointsOn(arrow.route).map((at) => ({ at, arrow })))
-  const place = (text: string, alike: readonly NewsArrow[]): Shape[] | undefined => {
-    const { isLost, style } = alike[0] as NewsArrow
-    // Amber is too pale for letters.
-    const lineInk = style.ink === NEWS_INKS.suspect ? 'ink' : style.ink
-    const line = { text, size: LABEL_SIZE, ink: isLost ? 'alarmText' : lineInk } as const
-    const tag = textTag(line, Math.sqrt(viewport.textScale), LABEL_STYLE)
-    const places = alike.flatMap((arrow) => {
-      const { route } = arrow
-      if (isLost)
-        return AROUND.map((side) => ({ ...listBox(route[2], side, tag, crossReach, Math.SQRT2), arrow }))
-      const isLongEnough = distance(route[0], route[2]) > 1.3 * tag.width
-      return isLongEnough
-        ? LABEL_SHARES.map((share) => ({ ...boxAround(pointOn(route, share), tag), arrow }))
-        : []
-    })
-    const hiddenBy = (place: (typeof places)[number]): number => {
-      const box = boxAround(centreOf(place), { width: place.width + 4, height: place.height + 4 })
-      return points.filter(({ at, arrow }) => contains(box, at) && (isLost || arrow !== place.arrow)).length
-    }
-    // Beside a cross, any label would be read as the name of what was lost.
-    const avoided = [...obstacles, ...withGap(crosses, isLost ? 0 : 3 * crossReach)]
-    const free = places.filter((each) => firstClear([each], avoided, viewport.room))
-    // This runs on every frame of a drag, so a place that hides nothing ends the search.
-    const box = free.find((each) => hiddenBy(each) === 0) ?? least(free, hiddenBy)
-    if (!box || hiddenBy(box) > MAX_HIDDEN_POINTS) return undefined
-    obstacles.push(...withGap([box], 2))
-    return tag.at(box)
-  }
-  const crossesFirst = sort(arrows, ({ isLost }) => !isLost)
-  return groups(crossesFirst, ({ labels }) => labels[0]).flatMap(([, alike]) => {
-    for (const text of alike[0]?.labels ?? []) {
-      const shapes = place(text, alike)
-      if (shapes) return shapes
-    }
-    return []
+/** Writes a label at one of the arrows `alike`, where it covers no obstacle and the least of the other arrows. */
+function labelShapes(
+  input: SceneInput,
+  text: string,
+  alike: readonly NewsArrow[],
+  arrows: readonly NewsArrow[],
+  obstacles: readonly Box[],
+): Shape[] {
+  const { viewport } = input
+  const [first] = alike
+  if (!first) return []
+  const isCross = first.hop.content === 'any'
+  const lineInk = first.style.ink === UPDATE_INKS.suspect ? 'ink' : first.style.ink
+  const line = { text, size: LABEL_SIZE, ink: isCross ? 'alarmText' : lineInk } as const
+  const tag = textTag(line, Math.sqrt(viewport.textScale), LABEL_STYLE)
+  const places = alike.flatMap((arrow) => {
+    const { route } = arrow
+    const around = (point: Point, reach: number) =>
+      AROUND.map((side) => ({ ...listBox(point, side, tag, reach, Math.SQRT2), own: undefined }))
+    if (isCross) return around(route[2], 0.7 * arrowSize(input) + 1)
+    const isLongEnough = distance(route[0], route[2]) > 1.3 * tag.width
+    const along = SHARES.map((share) => ({ ...boxAround(pointOn(route, share), tag), own: arrow }))
+    return [...(isLongEnough ? along : []), ...around(pointOn(route, 0.5), first.style.head / 2)]
   })
+  const points = arrows.flatMap((arrow) => pointsOn(arrow.route).map((at) => ({ at, arrow })))
+  const hiddenBy = (place: (typeof places)[number]): number => {
+    const box = boxAround(centreOf(place), { width: place.width + 4, height: place.height + 4 })
+    return points.filter(({ at, arrow }) => contains(box, at) && arrow !== place.own).length
+  }
+  const free = places.filter((place) => firstClear([place], obstacles, viewport.room))
+  // This runs on every frame of a drag, so a place that hides nothing ends the search.
+  const box = free.find((place) => hiddenBy(place) === 0) ?? least(free, hiddenBy)
+  return box ? tag.at(box) : []
 }

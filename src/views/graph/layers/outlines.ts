@@ -24,22 +24,26 @@ import { ringsShown } from './ring.ts'
 
 const TAG_SIZE = 13
 
-/** Returns the node that the side panel's chart follows. In playback that changes too often to be marked. */
-export function chartedNode({ charted, cluster, observer }: SceneInput): number | null {
+/** Returns the node that the path or the side panel's chart follows. In playback that changes too often to be marked. */
+export function ringedNode({ explained, charted, cluster, observer }: SceneInput): number | null {
+  const node = explained ?? charted ?? null
   const isShown = cluster.motion === 'still' && !cluster.step && observer === null
-  return isShown && typeof charted === 'number' && charted < cluster.size ? charted : null
+  return isShown && node !== null && node < cluster.size ? node : null
+}
+
+export function ringShapes(input: SceneInput): Shape[] {
+  const node = ringedNode(input)
+  return node === null ? [] : [disc(positionOf(input, node), radiusOf(input, node) + 1.5, null, 'live', 3)]
 }
 
 /** Outlines the observer and the selected nodes. A node wears one ring at most, so one with a ring of beliefs gets a square. */
 export function outlineShapes(input: SceneInput): Shape[] {
   const { cluster, observer, asked } = input
   const shapes: Shape[] = []
+  // The root of a tree.
   const prober = input.news?.probe[0]?.from
   if (prober !== undefined)
     shapes.push(disc(positionOf(input, prober), radiusOf(input, prober) + 1, null, 'ink', 2))
-  const charted = chartedNode(input)
-  if (charted !== null)
-    shapes.push(disc(positionOf(input, charted), radiusOf(input, charted) + 1.5, null, 'live', 3))
   // Of several outlines for one node, the last wins.
   const dashes = new Map([
     [observer, [2, 5]],

@@ -1,0 +1,105 @@
+/** Why one node holds its belief about the focus member, in English. */
+import type { Format } from '../format.ts'
+import { nodeName as n } from '../node-name.ts'
+
+/** More names than this would not be read. */
+const MAX_NAMED_RELAYS = 3
+
+export const enWhy = ({ list, number }: Format) => {
+  const decides = (node: number, member: number, isSuspicion: boolean): string =>
+    isSuspicion ? `${n(node)} suspected ${n(member)}` : `${n(node)} presumed ${n(member)} dead`
+  const stopped = (verb: string) => (member: number, age: string | null) =>
+    `${n(member)} ${verb}.${age === null ? '' : ` The timestamp was already ${age} old.`}`
+  const stoppedUntil = (verb: string, back: string) => (member: number, time: string) =>
+    `${n(member)} ${verb}, and ${back} at ${time}.`
+  const within = (time: string | null): string => (time === null ? '' : ` in ${time}`)
+  return {
+    menu: 'The node to explain',
+    now: 'now',
+    headings: {
+      alive: (node: number, member: number) => `Why ${n(node)} thinks ${n(member)} is alive`,
+      stillAlive: (node: number, member: number) => `Why ${n(node)} still thinks ${n(member)} is alive`,
+      suspects: (node: number, member: number) => `Why ${n(node)} suspects ${n(member)}`,
+      dead: (node: number, member: number) => `Why ${n(node)} presumes ${n(member)} dead`,
+      wronglyDead: (node: number, member: number) => `Why ${n(node)} wrongly presumes ${n(member)} dead`,
+      unknown: (node: number, member: number) => `Why ${n(node)} does not list ${n(member)}`,
+    },
+    wrote: (member: number, stamp: string, to: number) =>
+      `${n(member)} sent ${n(to)} a ${stamp}, which means “I\u00a0am\u00a0alive”.`,
+    refuted: (member: number, to: number) =>
+      `${n(member)} raised its incarnation number, and told ${n(to)} “I\u00a0am\u00a0alive”.`,
+    saidGoodbye: (member: number, to: number) => `${n(member)} left, and said goodbye to ${n(to)}.`,
+    resumed: (node: number) => `${n(node)} resumed after a pause, and checked its timers first.`,
+    lost: (from: number, to: number, stamp: string) =>
+      `${n(from)} sent ${n(to)} a newer ${stamp}, but it was lost.`,
+    stopped: { crash: stopped('was killed'), pause: stopped('was paused'), leave: stopped('left') },
+    stoppedUntil: {
+      crash: stoppedUntil('was killed', 'restarted'),
+      pause: stoppedUntil('was paused', 'resumed'),
+      leave: stoppedUntil('left', 'came back'),
+    },
+    theStamp: (stamp: string) => `The ${stamp}`,
+    updates: {
+      alive: (member: number) => `The news that ${n(member)} is alive`,
+      suspect: (_member: number) => 'The suspicion',
+      failed: (_member: number) => 'The verdict',
+      gone: (_member: number) => 'The news',
+    },
+    /** A clause, which `end` or `so` completes. */
+    reached(update: string, node: number, through: readonly number[]): string {
+      if (through.length === 0) return `${update} reached ${n(node)}`
+      if (through.length === 1) return `${update} reached ${n(node)} from ${n(through[0] as number)}`
+      const relays =
+        through.length > MAX_NAMED_RELAYS ? `${number(through.length)} nodes` : list(through.map(n))
+      return `${update} reached ${n(node)} through ${relays}`
+    },
+    end: (clause: string) => `${clause}.`,
+    so: (clause: string, node: number, member: number, isSuspicion: boolean) =>
+      `${clause}, so ${decides(node, member, isSuspicion)}.`,
+    pinged: {
+      ping: (node: number, member: number) => `${n(node)} pinged ${n(member)}, but the ping was lost.`,
+      ack: (node: number, member: number) => `${n(node)} pinged ${n(member)}, but the reply was lost.`,
+      unanswered: (node: number, member: number) =>
+        `${n(node)} pinged ${n(member)}, and got no reply in time.`,
+    },
+    probeFailed: {
+      helped: (helper: number, others: number) =>
+        others === 0
+          ? `Asking ${n(helper)} to try failed too`
+          : `Asking ${n(helper)} and ${number(others)} more to try failed too`,
+      paused: (node: number) => `${n(node)} was paused until the probe had run out`,
+      unanswered: 'The probe ran out',
+    },
+    reasons: {
+      tooOld: (timeout: string) => `The timestamp got over ${timeout} old with no newer one`,
+      wrongClock: (node: number, timeout: string) =>
+        `${n(node)}’s clock is wrong. The timestamp looked over ${timeout} old`,
+      noHeartbeat: (timeout: string) => `Over ${timeout} passed with no newer heartbeat`,
+      noPong: (timeout: string) => `A ping went unanswered for over ${timeout}`,
+      phi: (threshold: string) => `With no newer heartbeat, φ passed ${threshold}`,
+      unrefuted: 'No refutation came in time',
+      counted: 'A majority had reported the same suspicion',
+    },
+    ranScript: (node: number, member: number, isSuspicion: boolean) =>
+      `Following its script, ${decides(node, member, isSuspicion)}.`,
+    open: {
+      newer: (stamp: string, node: number, member: number, time: string | null) =>
+        `Unless a newer ${stamp} arrives, ${n(node)} will presume ${n(member)} dead${within(time)}.`,
+      refutation: (node: number, member: number, time: string | null, mayShrink: boolean) =>
+        `Unless ${n(member)} refutes the suspicion, ${n(node)} will presume it dead${within(time && mayShrink ? `at most ${time}` : time)}.`,
+      majority: (node: number, member: number) =>
+        `${n(node)} will presume ${n(member)} dead once a majority reports the same suspicion.`,
+      pong: (node: number, member: number, time: string | null) =>
+        time === null
+          ? `${n(node)} will suspect ${n(member)} once a ping has gone unanswered for the whole timeout.`
+          : `Unless ${n(member)} answers its ping, ${n(node)} will suspect it in ${time}.`,
+      probe: (node: number, member: number) =>
+        `${n(node)} keeps ${n(member)} as alive until its own probe fails, or another node tells it otherwise.`,
+      told: (node: number, member: number) =>
+        `${n(node)} does not watch ${n(member)}, so it keeps it as alive until it is told otherwise.`,
+      script: (node: number) => `${n(node)}’s script decides when that changes.`,
+      unheard: (node: number, member: number) => `${n(node)} has had no news that ${n(member)} is alive.`,
+      noCause: 'The recent rounds do not show the cause.',
+    },
+  }
+}

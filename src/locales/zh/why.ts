@@ -1,0 +1,98 @@
+/** Why one node holds its belief about the focus member, in Chinese. */
+import type { enWhy } from '../en/why.ts'
+import type { Format } from '../format.ts'
+import { nodeName as n } from '../node-name.ts'
+
+/** More names than this would not be read. */
+const MAX_NAMED_RELAYS = 3
+
+export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
+  const decides = (node: number, member: number, isSuspicion: boolean): string =>
+    isSuspicion ? `${n(node)} 怀疑 ${n(member)}` : `${n(node)} 判定 ${n(member)} 失效`
+  const stopped = (verb: string) => (member: number, age: string | null) =>
+    `${n(member)} ${verb}。${age === null ? '' : `此时距写下时间戳已有 ${age}。`}`
+  const stoppedUntil = (verb: string, back: string) => (member: number, time: string) =>
+    `${n(member)} ${verb}，到 ${time}时${back}。`
+  const after = (time: string | null): string => (time === null ? '' : `在 ${time}后`)
+  return {
+    menu: '要解释的节点',
+    now: '现在',
+    headings: {
+      alive: (node, member) => `为什么 ${n(node)} 认为 ${n(member)} 存活`,
+      stillAlive: (node, member) => `为什么 ${n(node)} 还以为 ${n(member)} 存活`,
+      suspects: (node, member) => `为什么 ${n(node)} 怀疑 ${n(member)}`,
+      dead: (node, member) => `为什么 ${n(node)} 判定 ${n(member)} 失效`,
+      wronglyDead: (node, member) => `为什么 ${n(node)} 误判 ${n(member)} 失效`,
+      unknown: (node, member) => `为什么 ${n(node)} 的列表里没有 ${n(member)}`,
+    },
+    wrote: (member, stamp, to) => `${n(member)} 向 ${n(to)} 发出${stamp}，表示“我还存活”。`,
+    refuted: (member, to) => `${n(member)} 提高 incarnation 编号，告诉 ${n(to)}“我还存活”。`,
+    saidGoodbye: (member, to) => `${n(member)} 离开，并向 ${n(to)} 告别。`,
+    resumed: (node) => `${n(node)} 结束暂停，先检查了计时器。`,
+    lost: (from, to, stamp) => `${n(from)} 向 ${n(to)} 发出更新的${stamp}，但消息丢失。`,
+    stopped: { crash: stopped('宕机'), pause: stopped('暂停'), leave: stopped('离开') },
+    stoppedUntil: {
+      crash: stoppedUntil('宕机', '重启'),
+      pause: stoppedUntil('暂停', '继续运行'),
+      leave: stoppedUntil('离开', '重新加入'),
+    },
+    theStamp: (stamp) => `该${stamp}`,
+    updates: {
+      alive: (member) => `“${n(member)} 存活”的消息`,
+      suspect: () => '这一怀疑',
+      failed: () => '这一判定',
+      gone: () => '这条消息',
+    },
+    reached(update, node, through) {
+      if (through.length === 0) return `${update}到达 ${n(node)}`
+      if (through.length === 1) return `${update}由 ${n(through[0] as number)} 传给 ${n(node)}`
+      const relays =
+        through.length > MAX_NAMED_RELAYS
+          ? `${number(through.length)} 个节点`
+          : `${through.map(n).join('、')} `
+      return `${update}经 ${relays}传到 ${n(node)}`
+    },
+    end: (clause) => `${clause}。`,
+    so: (clause, node, member, isSuspicion) => `${clause}，于是 ${decides(node, member, isSuspicion)}。`,
+    pinged: {
+      ping: (node, member) => `${n(node)} 向 ${n(member)} 发出 ping，但 ping 丢失。`,
+      ack: (node, member) => `${n(node)} 向 ${n(member)} 发出 ping，但应答丢失。`,
+      unanswered: (node, member) => `${n(node)} 向 ${n(member)} 发出 ping，没有及时收到应答。`,
+    },
+    probeFailed: {
+      helped: (helper, others) =>
+        others === 0
+          ? `请 ${n(helper)} 间接探测也没有成功`
+          : `请 ${n(helper)} 等 ${number(others + 1)} 个节点间接探测也没有成功`,
+      paused: (node) => `${n(node)} 一直暂停到探测超时`,
+      unanswered: '探测超时',
+    },
+    reasons: {
+      tooOld: (timeout) => `时间戳已超过 ${timeout}未更新`,
+      wrongClock: (node, timeout) => `${n(node)} 的时钟不准，时间戳看上去已超过 ${timeout}未更新`,
+      noHeartbeat: (timeout) => `超过 ${timeout}没有更新的心跳`,
+      noPong: (timeout) => `ping 超过 ${timeout}没有应答`,
+      phi: (threshold) => `没有更新的心跳，φ 超过了 ${threshold}`,
+      unrefuted: '反驳没有及时到达',
+      counted: '多数节点都报告了同样的怀疑',
+    },
+    ranScript: (node, member, isSuspicion) => `按照脚本，${decides(node, member, isSuspicion)}。`,
+    open: {
+      newer: (stamp, node, member, time) =>
+        `如果收不到更新的${stamp}，${n(node)} 将${after(time)}判定 ${n(member)} 失效。`,
+      refutation: (node, member, time, mayShrink) =>
+        `如果 ${n(member)} 不反驳，${n(node)} ${time && mayShrink ? '最迟' : ''}将${after(time)}判定它失效。`,
+      majority: (node, member) => `等多数节点都报告同样的怀疑，${n(node)} 就会判定 ${n(member)} 失效。`,
+      pong: (node, member, time) =>
+        time === null
+          ? `要等 ping 超时仍无应答，${n(node)} 才会怀疑 ${n(member)}。`
+          : `如果 ${n(member)} 不应答 ping，${n(node)} 将${after(time)}怀疑它。`,
+      probe: (node, member) =>
+        `除非自己探测失败，或从其他节点得到消息，${n(node)} 会一直认为 ${n(member)} 存活。`,
+      told: (node, member) => `${n(node)} 不监视 ${n(member)}，在接到通知之前会一直认为它存活。`,
+      script: (node) => `何时改变由 ${n(node)} 的脚本决定。`,
+      unheard: (node, member) => `${n(node)} 还没有收到 ${n(member)} 存活的消息。`,
+      noCause: '从最近几轮看不出原因。',
+    },
+  }
+}

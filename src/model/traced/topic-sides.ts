@@ -1,0 +1,17 @@
+/** Decides whether the topic is a partition, so that nodes speak of the other side and not of one member. */
+import type { Run } from '../../session/session.ts'
+import { topicOf } from '../../session/topic/topic.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { sidesStillApart } from '../caption/partition.ts'
+import type { Cluster } from '../cluster.ts'
+import { networkAt } from '../simulated/cluster.ts'
+
+/** A partition gives way to a topic of one member, and to the dial, which has one member at its centre. */
+export function topicSidesOf(run: Run): Cluster['topicSides'] {
+  const { frame, viewState } = run
+  const { kind, member } = topicOf(run)
+  if (kind === 'member' || kind === 'update' || viewState.get().arrange === 'age') return undefined
+  const actual = networkAt(run.schedule, Math.floor(frame.tick)).sides
+  const sides = isRunning(frame, member) && (actual ?? sidesStillApart(run))
+  return sides && frame.up.some((isUp, node) => isUp && sides[node] !== sides[member]) ? sides : undefined
+}

@@ -1,0 +1,116 @@
+/** Chooses the node whose belief about the focus member is explained. The graph rings it, and the chart follows it. */
+import { greatest, range } from 'd3'
+import type { Run } from '../../session/session.ts'
+import { createStore } from '../../session/store.ts'
+import { isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
+import type { ViewStateStore } from '../../session/view-state.ts'
+import { isFailed, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { perObject } from '../../sim/core/per-object.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { entriesAt, findChange } from '../../sim/trace/queries/entry-history.ts'
+import { observerInStep } from '../simulated/current-step.ts'
+import { topicSidesOf } from '../traced/topic-sides.ts'
+import { causesOf } from './path.ts'
+
+interface Choice {
+  readonly member: number
+  readonly observer: number
+  /** The position at which it was made. */
+  readonly tick: number
+}
+
+/** The user's choice in the menu. It holds until the focus member changes, or a step is about another node. */
+export const observerChoiceOf = perObject((_: ViewStateStore) =>
+  createStore<{ readonly choice: Choice | null }>({ choice: null }),
+)
+
+interface Shown extends Choice {
+  readonly scenario: Scenario
+  /** Identifies the member's outage; null while it runs. */
+  readonly outage: number | null
+}
+
+/** The node that a page has explained last. It outlasts the trace, which another timeout replaces. */
+const memoryOf = perObject((_: ViewStateStore): { shown?: Shown } => ({}))
+
+/** The nodes that can be explained. A paused node's belief stands still. */
+export function observersOf({ frame }: Run, member: number): number[] {
+  return range(frame.nodes).filter((node) => node !== member && isRunning(frame, node))
+}
+
+/** Returns null unless the topic is a failure or an accusation of one member. */
+export function explainedObserverOf(run: Run): number | null {
+  const { frame, viewState, schedule } = run
+  if (run.samples || !detectsFailures(run.protocol)) return null
+  const { kind, member } = topicOf(run)
+  if (kind === 'update' || !(isAboutFailure(run) || isTroubled(run, member)) || topicSidesOf(run)) return null
+
+  const observers = observersOf(run, member)
+  const { choice } = observerChoiceOf(viewState).get()
+  const { pair } = viewState.get()
+  const chosen = choice?.member === member ? choice : undefined
+  const memory = memoryOf(viewState)
+  const outage = isRunning(frame, member)
+    ? null
+    : ((frame.up[member] ? frame.frozenTick : frame.sinceTick)[member] ?? null)
+  const wanted = [
+    chosen?.tick === frame.tick ? chosen.observer : undefined,
+    observerInStep(run, member),
+    pair?.subject === member ? pair.observer : undefined,
+    chosen?.observer,
+    memory.shown && staysShown(run, memory.shown, member, outage) ? memory.shown.observer : undefined,
+  ]
+  const observer =
+    wanted.find((node) => observers.includes(node ?? -1)) ?? defaultObserver(run, member, observers)
+  if (observer === undefined) return null
+  memory.shown = { member, observer, outage, tick: frame.tick, scenario: schedule.scenario }
+  return observer
+}
+
+/** A node is chosen once for each outage. An accusation is over for it when it has recovered and others are still wrong. */
+function staysShown(run: Run, shown: Shown, member: number, outage: number | null): boolean {
+  const { frame, schedule } = run
+  const { protocol, nodes } = schedule.scenario
+  const isSameCluster = shown.scenario.protocol === protocol && shown.scenario.nodes === nodes
+  if (!isSameCluster || shown.member !== member || shown.outage !== outage) return false
+  // Another timeout shows what becomes of the same node at the same instant.
+  if (outage !== null || shown.tick === frame.tick) return true
+  const accuses = (node: number): boolean =>
+    isSuspectedOrFailed(frame.beliefs[node * nodes + member] as number)
+  return accuses(shown.observer) || !observersOf(run, member).some(accuses)
+}
+
+/** Following every node's path would take too long in a large cluster. */
+const MAX_COMPARED = 24
+/** A path of this many hops shows how gossip travels, and a longer one only takes more room. */
+const TELLING_HOPS = 3
+
+/** Picks a node that is as wrong as any, and among those one with a telling path. */
+function defaultObserver(run: Run, member: number, observers: readonly number[]): number | undefined {
+  const { trace, frame } = run
+  const wrongness = (node: number): number => {
+    const belief = frame.beliefs[node * frame.nodes + member] as number
+    if (belief === UNKNOWN) return -1
+    if (frame.up[member] !== 1) return isFailed(belief) ? 0 : 1
+    return isFailed(belief) ? 2 : Number(belief === SUSPECT)
+  }
+  const worst = Math.max(...observers.map(wrongness))
+  const candidates = observers.filter((node) => wrongness(node) === worst)
+  if (worst === 0 && isRunning(frame, member)) {
+    // Nobody is wrong now, so the chart should show the latest mistake.
+    const entries = entriesAt(trace, member, frame.tick)
+    const lastMistake = (node: number): number =>
+      findChange(entries[node], ({ belief }) => belief !== LIVE)?.position ?? 0
+    return greatest(candidates, lastMistake)
+  }
+  const score = (node: number): number => {
+    const causes = causesOf(run, node, member)
+    // The last node to detect a crash accounts for the detection time.
+    const lateness = frame.up[member] !== 1 && worst === 0 ? (causes.at(-1)?.tick ?? 0) : 0
+    const hops = causes.flatMap(({ kind, hops }) => (kind === 'reached' ? hops : []))
+    return lateness * 2 * TELLING_HOPS - Math.abs(hops.length + 1 - TELLING_HOPS)
+  }
+  return greatest(candidates.slice(0, MAX_COMPARED), score)
+}

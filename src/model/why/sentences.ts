@@ -1,0 +1,151 @@
+/** Words the causes of one node's belief as numbered sentences, and puts the same numbers on their messages. */
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { isFailed, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import type { Hop, NumberedHop } from '../cluster.ts'
+import type { MemberLists } from '../lists/member-lists.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { isTimestamp, stampName } from '../presenters/stamps.ts'
+import { type Cause, causesOf, watches } from './path.ts'
+
+export interface Sentence {
+  readonly text: string
+  /** When it happened; null for the sentence about what is still open. */
+  readonly time: string | null
+  /** The hop that bears its number, if it names any. */
+  readonly hop: NumberedHop | null
+}
+
+export interface Why {
+  /** Names the observer once. */
+  readonly heading: string
+  /** In order of time. The last one names what decided, or what is still open. */
+  readonly sentences: readonly Sentence[]
+}
+
+interface Source {
+  readonly run: Run
+  readonly t: Messages
+  readonly observer: number
+  readonly member: number
+}
+
+/** Returns all hops in order. Each cause's number is on the last hop that it names. */
+export function numberedHops(causes: readonly Cause[]): NumberedHop[][] {
+  let count = 0
+  return causes.map(({ hops }) => {
+    if (hops.length > 0) count++
+    return hops.map((hop) => ({ ...hop, number: hop === hops.at(-1) ? count : null }))
+  })
+}
+
+export function readWhy(run: Run, lists: MemberLists, observer: number, member: number, t: Messages): Why {
+  const source = { run, t, observer, member }
+  const belief = lists.belief(observer, member)
+  const causes = causesOf(run, observer, member)
+  const hops = numberedHops(causes)
+  const sentences: Sentence[] = causes.map((cause, index) => ({
+    text: describeCause(source, cause, isFailed(belief) && index === causes.length - 1),
+    time: t.format.seconds(clockAt(cause.tick, run.schedule.timeBase)),
+    hop: hops[index]?.at(-1) ?? null,
+  }))
+  if (!isFailed(belief) || causes.length === 0)
+    sentences.push({ text: describePresent(source, lists), time: null, hop: null })
+  return { heading: headingOf(source, lists), sentences }
+}
+
+function headingOf({ run, t, observer, member }: Source, lists: MemberLists): string {
+  const { headings } = t.why
+  const belief = lists.belief(observer, member)
+  if (belief === LIVE)
+    return headings[isRunning(run.frame, member) ? 'alive' : 'stillAlive'](observer, member)
+  if (belief === SUSPECT) return headings.suspects(observer, member)
+  if (!isFailed(belief)) return headings.unknown(observer, member)
+  return headings[lists.checkVerdict(observer, member, belief) ? 'wronglyDead' : 'dead'](observer, member)
+}
+
+function describeCause(source: Source, cause: Cause, isDecisive: boolean): string {
+  const { run, t, member } = source
+  const { why, format } = t
+  const { protocol, schedule } = run
+  const { node, hops } = cause
+  const receiver = (): number => (hops[0] as Hop).to
+  const stamp = stampName(protocol, t)
+  const msAt = (tick: number): number => clockAt(tick, schedule.timeBase)
+  switch (cause.kind) {
+    case 'wrote':
+      return why.wrote(member, stamp, receiver())
+    case 'refuted':
+      return why.refuted(member, receiver())
+    case 'said-goodbye':
+      return why.saidGoodbye(member, receiver())
+    case 'resumed':
+      return why.resumed(node)
+    case 'lost':
+      return why.lost(node, receiver(), stamp)
+    case 'stopped': {
+      const { kind, tick, endTick } = cause.outage
+      const how = kind === 'pause' || kind === 'leave' ? kind : 'crash'
+      if (endTick !== null) return why.stoppedUntil[how](member, format.seconds(msAt(endTick)))
+      const age = cause.sinceTick === null ? null : format.exactSeconds(msAt(tick) - msAt(cause.sinceTick))
+      return why.stopped[how](member, age)
+    }
+    case 'reached': {
+      const update = cause.content === 'stamp' ? why.theStamp(stamp) : why.updates[cause.content](member)
+      const clause = why.reached(update, node, cause.through)
+      return isDecisive ? why.so(clause, node, member, false) : why.end(clause)
+    }
+    case 'pinged':
+      return why.pinged[cause.lost ?? 'unanswered'](node, member)
+    case 'probe-failed': {
+      const helper = hops[0]?.to
+      const { paused, helped, unanswered } = why.probeFailed
+      const unpaused = helper === undefined ? unanswered : helped(helper, cause.helpers - 1)
+      return why.so(cause.wasPaused ? paused(node) : unpaused, node, member, cause.belief === SUSPECT)
+    }
+    case 'timed-out':
+      return why.so(describeTimeout(source, cause), node, member, cause.belief === SUSPECT)
+    case 'unrefuted':
+    case 'counted':
+      return why.so(why.reasons[cause.kind], node, member, false)
+    case 'ran-script':
+      return why.ranScript(node, member, cause.belief === SUSPECT)
+  }
+}
+
+function describeTimeout({ run, t, member }: Source, { node, tick }: Cause): string {
+  const { reasons } = t.why
+  const { protocol, schedule } = run
+  const { tFailMs, nodeTimeoutMs, threshold } = schedule.scenario.params
+  if (typeof threshold === 'number') return reasons.phi(t.format.number(threshold))
+  if (typeof nodeTimeoutMs === 'number') return reasons.noPong(t.format.exactSeconds(nodeTimeoutMs))
+  const timeout = t.format.exactSeconds(Number(tFailMs))
+  if (!isTimestamp(protocol)) return reasons.noHeartbeat(timeout)
+  const isWrong = (owner: number): boolean =>
+    schedule.clockOf(owner).at(tick) !== clockAt(tick, schedule.timeBase)
+  const wrongClock = [node, member].find(isWrong)
+  return wrongClock === undefined ? reasons.tooOld(timeout) : reasons.wrongClock(wrongClock, timeout)
+}
+
+/** Says what is still open, or that the trace does not show the cause. */
+function describePresent({ run, t, observer, member }: Source, lists: MemberLists): string {
+  const { open } = t.why
+  const { protocol, schedule } = run
+  const { code, params } = schedule.scenario
+  const { belief, leftMs } = lists.row(observer, member)
+  if (belief !== LIVE && belief !== SUSPECT)
+    return isFailed(belief) ? open.noCause : open.unheard(observer, member)
+  if (code) return open.script(observer)
+  const { suspicionOf, countsReports } = presenterFor(protocol)
+  // A timer that has not fired has time left.
+  const left = leftMs === null ? null : t.format.seconds(Math.max(10, leftMs))
+  if (belief === SUSPECT) {
+    if (countsReports) return open.majority(observer, member)
+    return open.refutation(observer, member, left, params.dynamicSuspicion === true)
+  }
+  if (watches(run, observer, member)) return open.newer(stampName(protocol, t), observer, member, left)
+  if (countsReports) return open.pong(observer, member, left)
+  return suspicionOf ? open.probe(observer, member) : open.told(observer, member)
+}
