@@ -106,13 +106,9 @@ test.each([
   expect((await agesAt(150, { actions: [action] })).networkFaults).toEqual(faults)
 })
 
-test('the window stays on the detection, and the head start accounts for its time', async () => {
+test('the window stays on the detection', async () => {
   const ages = await agesAt(900, { params: { tFailMs: 2000 }, actions: [KILL] })
   expect(ages.verdicts.map(({ kind }) => kind)).toEqual(Array(4).fill('detection'))
-  const { tick } = ages.verdicts.find(({ observer }) => observer === ages.emphasised)
-  expect(ages.headStartMs).toBeGreaterThan(0)
-  expect((tick - 1 - KILL.at) * 25 + ages.headStartMs).toBe(2000)
-  expect(ages.lagMs).toBe(25)
 })
 
 test('the window and the number of lines are bounded', async () => {

@@ -1,5 +1,5 @@
 /** The panel's parts about the topic: its heading, figure and chart, and the table of the focus member's entries. */
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { ageMeasureOf, lacksAgeChart } from '../../model/simulated/ages.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
@@ -49,9 +49,11 @@ export function TopicSection({ run: handle, isExpanded }: Props) {
   const isGuided = useStore(guide, ({ isOpen }) => isOpen)
   const isLow = useMedia(PHONE) && !isExpanded
   const isHeld = useStore(timeout, (state) => state.isHeld)
-  const observer = useStore(observerChoiceOf(run.viewState), () =>
-    hasFigures ? explainedObserverOf(run) : null,
-  )
+  const explained = useStore(observerChoiceOf(run.viewState), () => explainedObserverOf(run))
+  // Sentences that appeared during a drag would push the chart from under the pointer.
+  const [hasRoom, setHasRoom] = useState(explained !== null)
+  if (!isHeld && hasRoom !== (explained !== null)) setHasRoom(explained !== null)
+  const observer = hasFigures && hasRoom ? explained : null
   return (
     <div className="topic" data-hold data-idle={isIdle || undefined} ref={box}>
       {hasFigures && observer === null && (

@@ -25,16 +25,22 @@ export const enWhy = ({ list, number }: Format) => {
       unknown: (node: number, member: number) => `Why ${n(node)} does not list ${n(member)}`,
     },
     wrote: (member: number, stamp: string, to: number) =>
-      `${n(member)} sent ${n(to)} a ${stamp}, which means “I\u00a0am\u00a0alive”.`,
+      `${n(member)} wrote a ${stamp} (“I\u00a0am\u00a0alive”) and sent it to ${n(to)}.`,
     refuted: (member: number, to: number) =>
       `${n(member)} raised its incarnation number, and told ${n(to)} “I\u00a0am\u00a0alive”.`,
     saidGoodbye: (member: number, to: number) => `${n(member)} left, and said goodbye to ${n(to)}.`,
     resumed: (node: number) => `${n(node)} resumed after a pause, and checked its timers first.`,
     lost: (from: number, to: number, stamp: string) =>
       `${n(from)} sent ${n(to)} a newer ${stamp}, but it was lost.`,
-    stopped: { crash: stopped('was killed'), pause: stopped('was paused'), leave: stopped('left') },
+    stopped: {
+      kill: stopped('was killed'),
+      crash: stopped('crashed'),
+      pause: stopped('was paused'),
+      leave: stopped('left'),
+    },
     stoppedUntil: {
-      crash: stoppedUntil('was killed', 'restarted'),
+      kill: stoppedUntil('was killed', 'restarted'),
+      crash: stoppedUntil('crashed', 'restarted'),
       pause: stoppedUntil('was paused', 'resumed'),
       leave: stoppedUntil('left', 'came back'),
     },
@@ -46,9 +52,9 @@ export const enWhy = ({ list, number }: Format) => {
       gone: (_member: number) => 'The news',
     },
     /** A clause, which `end` or `so` completes. */
-    reached(update: string, node: number, through: readonly number[]): string {
+    reached(update: string, node: number, through: readonly number[], from: number | null): string {
+      if (from !== null) return `${update} reached ${n(node)} from ${n(from)}`
       if (through.length === 0) return `${update} reached ${n(node)}`
-      if (through.length === 1) return `${update} reached ${n(node)} from ${n(through[0] as number)}`
       const relays =
         through.length > MAX_NAMED_RELAYS ? `${number(through.length)} nodes` : list(through.map(n))
       return `${update} reached ${n(node)} through ${relays}`
@@ -71,13 +77,14 @@ export const enWhy = ({ list, number }: Format) => {
       unanswered: 'The probe ran out',
     },
     reasons: {
-      tooOld: (timeout: string) => `The timestamp got over ${timeout} old with no newer one`,
+      tooOld: (timeout: string) => `Nothing newer had come, and the timestamp was over ${timeout} old`,
+      tooOldUnread: (timeout: string) => `The timestamp was over ${timeout} old`,
       wrongClock: (node: number, timeout: string) =>
         `${n(node)}’s clock is wrong. The timestamp looked over ${timeout} old`,
       noHeartbeat: (timeout: string) => `Over ${timeout} passed with no newer heartbeat`,
       noPong: (timeout: string) => `A ping went unanswered for over ${timeout}`,
       phi: (threshold: string) => `With no newer heartbeat, φ passed ${threshold}`,
-      unrefuted: 'No refutation came in time',
+      unrefuted: 'The suspicion was not refuted in time',
       counted: 'A majority had reported the same suspicion',
     },
     ranScript: (node: number, member: number, isSuspicion: boolean) =>
@@ -94,9 +101,9 @@ export const enWhy = ({ list, number }: Format) => {
           ? `${n(node)} will suspect ${n(member)} once a ping has gone unanswered for the whole timeout.`
           : `Unless ${n(member)} answers its ping, ${n(node)} will suspect it in ${time}.`,
       probe: (node: number, member: number) =>
-        `${n(node)} keeps ${n(member)} as alive until its own probe fails, or another node tells it otherwise.`,
+        `${n(node)} lists ${n(member)} as alive until its own probe fails, or another node tells it otherwise.`,
       told: (node: number, member: number) =>
-        `${n(node)} does not watch ${n(member)}, so it keeps it as alive until it is told otherwise.`,
+        `${n(node)} does not watch ${n(member)}, and lists it as alive until it is told otherwise.`,
       script: (node: number) => `${n(node)}’s script decides when that changes.`,
       unheard: (node: number, member: number) => `${n(node)} has had no news that ${n(member)} is alive.`,
       noCause: 'The recent rounds do not show the cause.',

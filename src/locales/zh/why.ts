@@ -22,16 +22,22 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       stillAlive: (node, member) => `为什么 ${n(node)} 还以为 ${n(member)} 存活`,
       suspects: (node, member) => `为什么 ${n(node)} 怀疑 ${n(member)}`,
       dead: (node, member) => `为什么 ${n(node)} 判定 ${n(member)} 失效`,
-      wronglyDead: (node, member) => `为什么 ${n(node)} 误判 ${n(member)} 失效`,
+      wronglyDead: (node, member) => `为什么 ${n(node)} 错误地判定 ${n(member)} 失效`,
       unknown: (node, member) => `为什么 ${n(node)} 的列表里没有 ${n(member)}`,
     },
-    wrote: (member, stamp, to) => `${n(member)} 向 ${n(to)} 发出${stamp}，表示“我还存活”。`,
+    wrote: (member, stamp, to) => `${n(member)} 写下${stamp}（表示“我还存活”），发给 ${n(to)}。`,
     refuted: (member, to) => `${n(member)} 提高 incarnation 编号，告诉 ${n(to)}“我还存活”。`,
     saidGoodbye: (member, to) => `${n(member)} 离开，并向 ${n(to)} 告别。`,
     resumed: (node) => `${n(node)} 结束暂停，先检查了计时器。`,
     lost: (from, to, stamp) => `${n(from)} 向 ${n(to)} 发出更新的${stamp}，但消息丢失。`,
-    stopped: { crash: stopped('宕机'), pause: stopped('暂停'), leave: stopped('离开') },
+    stopped: {
+      kill: stopped('被终止'),
+      crash: stopped('宕机'),
+      pause: stopped('暂停'),
+      leave: stopped('离开'),
+    },
     stoppedUntil: {
+      kill: stoppedUntil('被终止', '重启'),
       crash: stoppedUntil('宕机', '重启'),
       pause: stoppedUntil('暂停', '继续运行'),
       leave: stoppedUntil('离开', '重新加入'),
@@ -43,9 +49,9 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       failed: () => '这一判定',
       gone: () => '这条消息',
     },
-    reached(update, node, through) {
+    reached(update, node, through, from) {
+      if (from !== null) return `${update}由 ${n(from)} 传给 ${n(node)}`
       if (through.length === 0) return `${update}到达 ${n(node)}`
-      if (through.length === 1) return `${update}由 ${n(through[0] as number)} 传给 ${n(node)}`
       const relays =
         through.length > MAX_NAMED_RELAYS
           ? `${number(through.length)} 个节点`
@@ -69,14 +75,15 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
     },
     reasons: {
       tooOld: (timeout) => `时间戳已超过 ${timeout}未更新`,
+      tooOldUnread: (timeout) => `列表中的时间戳已超过 ${timeout}未更新`,
       wrongClock: (node, timeout) => `${n(node)} 的时钟不准，时间戳看上去已超过 ${timeout}未更新`,
       noHeartbeat: (timeout) => `超过 ${timeout}没有更新的心跳`,
       noPong: (timeout) => `ping 超过 ${timeout}没有应答`,
       phi: (threshold) => `没有更新的心跳，φ 超过了 ${threshold}`,
-      unrefuted: '反驳没有及时到达',
+      unrefuted: '怀疑没有及时得到反驳',
       counted: '多数节点都报告了同样的怀疑',
     },
-    ranScript: (node, member, isSuspicion) => `按照脚本，${decides(node, member, isSuspicion)}。`,
+    ranScript: (node, member, isSuspicion) => `按照代码，${decides(node, member, isSuspicion)}。`,
     open: {
       newer: (stamp, node, member, time) =>
         `如果收不到更新的${stamp}，${n(node)} 将${after(time)}判定 ${n(member)} 失效。`,
@@ -90,7 +97,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       probe: (node, member) =>
         `除非自己探测失败，或从其他节点得到消息，${n(node)} 会一直认为 ${n(member)} 存活。`,
       told: (node, member) => `${n(node)} 不监视 ${n(member)}，在接到通知之前会一直认为它存活。`,
-      script: (node) => `何时改变由 ${n(node)} 的脚本决定。`,
+      script: (node) => `何时改变由 ${n(node)} 的代码决定。`,
       unheard: (node, member) => `${n(node)} 还没有收到 ${n(member)} 存活的消息。`,
       noCause: '从最近几轮看不出原因。',
     },

@@ -13,7 +13,7 @@ import { outOfDateAt, type Verdict, verdictsAbout } from '../../sim/trace/querie
 import { capabilitiesOf } from '../capabilities.ts'
 import type { AgeMeasure, Source } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { explainedObserverOf } from '../why/observer.ts'
+import { explainedObserverOf, isSameCluster } from '../why/observer.ts'
 
 /** Every observer in a cluster of 24. */
 const MAX_LINES = 23
@@ -117,10 +117,6 @@ export function readAges(source: Source, member: number, spotlit?: number, holds
 /** The chart follows the node whose belief the panel explains, if there is one. */
 function explainedAbout(run: Source['run'], member: number): number | null {
   return topicOf(run).member === member ? explainedObserverOf(run) : null
-}
-
-function isSameCluster(a: Scenario, b: Scenario): boolean {
-  return a.protocol === b.protocol && a.nodes === b.nodes && a.actions.length === b.actions.length
 }
 
 /** The false positives that are marked in the focus member's chart, in the order of `Ages.marks`. */

@@ -2,7 +2,7 @@
 import { greatest, range } from 'd3'
 import type { Run } from '../../session/session.ts'
 import { createStore } from '../../session/store.ts'
-import { isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
+import { failedMember, isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
 import type { ViewStateStore } from '../../session/view-state.ts'
 import { isFailed, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
@@ -45,13 +45,13 @@ export function explainedObserverOf(run: Run): number | null {
   const { frame, viewState, schedule } = run
   if (run.samples || !detectsFailures(run.protocol)) return null
   const { kind, member } = topicOf(run)
-  if (kind === 'update' || !(isAboutFailure(run) || isTroubled(run, member)) || topicSidesOf(run)) return null
+  const memory = memoryOf(viewState)
+  if (kind === 'update' || !needsExplaining(run, member, memory.shown) || topicSidesOf(run)) return null
 
   const observers = observersOf(run, member)
   const { choice } = observerChoiceOf(viewState).get()
   const { pair } = viewState.get()
   const chosen = choice?.member === member ? choice : undefined
-  const memory = memoryOf(viewState)
   const outage = isRunning(frame, member)
     ? null
     : ((frame.up[member] ? frame.frozenTick : frame.sinceTick)[member] ?? null)
@@ -69,12 +69,26 @@ export function explainedObserverOf(run: Run): number | null {
   return observer
 }
 
+/** The explanation outlasts a recovery, or else the panel would jump during playback and under the timeout's handle. */
+function needsExplaining(run: Run, member: number, shown: Shown | undefined): boolean {
+  const { frame, schedule, viewState } = run
+  if (isTroubled(run, member)) return true
+  const isOtherTimeout = shown?.tick === frame.tick && isSameCluster(shown.scenario, schedule.scenario)
+  if (isOtherTimeout && shown.member === member) return true
+  return isAboutFailure(run) && member === (failedMember(frame, schedule) ?? viewState.get().accused)
+}
+
+/** Whether two scenarios differ in their settings at most. */
+export function isSameCluster(a: Scenario, b: Scenario): boolean {
+  return a.protocol === b.protocol && a.nodes === b.nodes && a.actions.length === b.actions.length
+}
+
 /** A node is chosen once for each outage. An accusation is over for it when it has recovered and others are still wrong. */
 function staysShown(run: Run, shown: Shown, member: number, outage: number | null): boolean {
   const { frame, schedule } = run
   const { protocol, nodes } = schedule.scenario
-  const isSameCluster = shown.scenario.protocol === protocol && shown.scenario.nodes === nodes
-  if (!isSameCluster || shown.member !== member || shown.outage !== outage) return false
+  const hasSameNodes = shown.scenario.protocol === protocol && shown.scenario.nodes === nodes
+  if (!hasSameNodes || shown.member !== member || shown.outage !== outage) return false
   // Another timeout shows what becomes of the same node at the same instant.
   if (outage !== null || shown.tick === frame.tick) return true
   const accuses = (node: number): boolean =>

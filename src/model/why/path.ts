@@ -28,8 +28,13 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
   | { readonly kind: 'wrote' | 'refuted' | 'said-goodbye' | 'resumed' | 'lost' }
   /** The member stopped. `sinceTick` is when it had written the timestamp on the path. */
   | { readonly kind: 'stopped'; readonly outage: Outage; readonly sinceTick: number | null }
-  /** An update arrived. `through` are the nodes that had passed it on. */
-  | { readonly kind: 'reached'; readonly content: Update; readonly through: readonly number[] }
+  /** An update arrived. It came straight `from` a node, or `through` those that passed it on. */
+  | {
+      readonly kind: 'reached'
+      readonly content: Update
+      readonly from: number | null
+      readonly through: readonly number[]
+    }
   | { readonly kind: 'pinged'; readonly lost: 'ping' | 'ack' | null }
   | {
       readonly kind: 'probe-failed'
@@ -38,7 +43,8 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
       readonly wasPaused: boolean
     }
   /** The node changed its belief by itself. */
-  | { readonly kind: 'timed-out' | 'unrefuted' | 'counted' | 'ran-script'; readonly belief: number }
+  | { readonly kind: 'unrefuted' | 'counted' | 'ran-script'; readonly belief: number }
+  | { readonly kind: 'timed-out'; readonly belief: number; readonly wasPaused: boolean }
 )
 
 interface Source {
@@ -136,8 +142,7 @@ function causesOfAccusation(source: Source, entry: EntryChange): Cause[] {
   const decision = origin ? causesOfDecision(source, origin, false) : []
   const told = arrival(onset, hops, 0)
   // The node that decided is no relay.
-  const through = decision.length > 0 && hops.length > 1 ? told.through.slice(1) : told.through
-  return [...decision, { ...told, through }]
+  return [...decision, decision.length > 0 ? { ...told, through: told.through.slice(1) } : told]
 }
 
 /**
@@ -157,7 +162,11 @@ function causesOfDecision(source: Source, change: EntryChange, isObserver: boole
   }
   const held = isObserver && run.protocol.stamp !== 'incarnation' ? causesOfStamp(source, previous) : []
   const hindrance = pauseBefore(run, change) ?? lossBefore(source, change)
-  return [...held, ...(hindrance ? [hindrance] : []), { ...decision, kind: 'timed-out' }]
+  return [
+    ...held,
+    ...(hindrance ? [hindrance] : []),
+    { ...decision, kind: 'timed-out', wasPaused: hindrance?.kind === 'resumed' },
+  ]
 }
 
 /**
@@ -209,7 +218,8 @@ function arrival(
 ): Cause & { kind: 'reached' } {
   const content = hops[0]?.content as Update
   const through = hops.slice(first).map(({ from }) => from)
-  return { kind: 'reached', tick, node, content, through, hops: hops.slice(first) }
+  const from = first === 0 && hops.length === 1 ? (through[0] as number) : null
+  return { kind: 'reached', tick, node, content, from, through, hops: hops.slice(first) }
 }
 
 function flightOf({ trace }: Run, { tick, message }: EntryChange): InFlightMessage | undefined {

@@ -87,14 +87,18 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
       return why.lost(node, receiver(), stamp)
     case 'stopped': {
       const { kind, tick, endTick } = cause.outage
-      const how = kind === 'pause' || kind === 'leave' ? kind : 'crash'
+      const isKill = schedule.scenario.actions.some(
+        (one) => one.kind === 'kill' && one.node === member && one.at === tick,
+      )
+      const crash = isKill ? 'kill' : 'crash'
+      const how = kind === 'pause' || kind === 'leave' ? kind : crash
       if (endTick !== null) return why.stoppedUntil[how](member, format.seconds(msAt(endTick)))
       const age = cause.sinceTick === null ? null : format.exactSeconds(msAt(tick) - msAt(cause.sinceTick))
       return why.stopped[how](member, age)
     }
     case 'reached': {
       const update = cause.content === 'stamp' ? why.theStamp(stamp) : why.updates[cause.content](member)
-      const clause = why.reached(update, node, cause.through)
+      const clause = why.reached(update, node, cause.through, cause.from)
       return isDecisive ? why.so(clause, node, member, false) : why.end(clause)
     }
     case 'pinged':
@@ -115,7 +119,10 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
   }
 }
 
-function describeTimeout({ run, t, member }: Source, { node, tick }: Cause): string {
+function describeTimeout(
+  { run, t, member }: Source,
+  { node, tick, wasPaused }: Cause & { kind: 'timed-out' },
+): string {
   const { reasons } = t.why
   const { protocol, schedule } = run
   const { tFailMs, nodeTimeoutMs, threshold } = schedule.scenario.params
@@ -126,7 +133,9 @@ function describeTimeout({ run, t, member }: Source, { node, tick }: Cause): str
   const isWrong = (owner: number): boolean =>
     schedule.clockOf(owner).at(tick) !== clockAt(tick, schedule.timeBase)
   const wrongClock = [node, member].find(isWrong)
-  return wrongClock === undefined ? reasons.tooOld(timeout) : reasons.wrongClock(wrongClock, timeout)
+  if (wrongClock !== undefined) return reasons.wrongClock(wrongClock, timeout)
+  // Something newer may have come during a pause, and be waiting unread.
+  return reasons[wasPaused ? 'tooOldUnread' : 'tooOld'](timeout)
 }
 
 /** Says what is still open, or that the trace does not show the cause. */

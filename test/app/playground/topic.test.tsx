@@ -70,7 +70,7 @@ async function pageOf(run: Run) {
     inLesson: textOf(<TradeOffFigures run={run} isInLesson />),
     // A rule separates the selected node's buttons from the topic.
     headings: [...panel.matchAll(/<h[23](?! aria-level).*?<\/h[23]>|class="topic"/g)].map(([tag]) =>
-      tag.startsWith('<') ? plain(tag) : RULE,
+      tag.startsWith('<') ? plain(tag.replace(/<option(?![^>]*selected).*?<\/option>/g, '')) : RULE,
     ),
     wayBack: textOf(<ReturnButton run={run} />),
   }
@@ -216,14 +216,16 @@ async function expectPage(run: Run, { topic, selected, left, actions }: Model): 
   expect(run.viewState.get().selected).toBe(selected)
   expect(highlighted).toBe(node)
   expect(figures.startsWith('Nodes that have'), figures).toBe(kind === 'update')
-  expect(headings.includes('About the network'), figures).toBe(kind === 'network')
+  // A wrong verdict is explained even if it is the network's doing.
+  const isExplained = headings.some((heading) => heading.startsWith('Why'))
+  expect(headings.includes('About the network'), figures).toBe(kind === 'network' && !isExplained)
   if (kind !== 'network') expect(figures.match(/\bn\d/)?.[0] ?? name).toBe(name)
 
-  // The chart's heading also names the node that it follows.
+  // The headings of the sentences and the chart also name the node that they follow.
   const [first, second] = headings
     .join(' ')
     .split(RULE)
-    .map((part) => [...new Set(part.replace(/ at n\d/, '').match(/\bn\d/g))])
+    .map((part) => [...new Set(part.replace(/ at n\d|Why n\d/g, '').match(/\bn\d/g))])
   expect([first, second]).toEqual([selected === null ? [] : [`n${selected}`], [name]])
 
   // In the middle of a round or a step, a pending call has the caption to itself.
@@ -443,7 +445,7 @@ test('at another size, the figures still follow the selection', async () => {
   await run.resize(12)
   await repeatFaults(run)
   expect((await pageOf(run)).figures).toMatch(/n[03]/)
-  expect((await pageOf(run)).headings).toContainEqual(expect.stringMatching(/^About n[03]$/))
+  expect((await pageOf(run)).headings).toContainEqual(expect.stringMatching(/^Why n\d+ .* n[03] /))
   run.viewState.dispatch({ type: 'select', node: 9 })
   expect((await pageOf(run)).figures).toMatch(/^False positives so far/)
   expect((await pageOf(run)).headings).toContainEqual(expect.stringMatching(/^Age of n9’s timestamp/))
@@ -540,7 +542,7 @@ test('a member’s heading never stands over another member’s detection time',
     scenarioOf({ nodes: 5, params: { tFailMs: 2000 }, actions: [{ at: 50, kind: 'kill', node: 3 }] }),
   )
   await drawAt(run, 200)
-  expect((await pageOf(run)).headings).toContain('About n3')
+  expect((await pageOf(run)).headings).toContainEqual(expect.stringMatching(/^Why n\d presumes n3 dead$/))
   run.viewState.dispatch({ type: 'select', node: 2 })
   const { headings, figures } = await pageOf(run)
   expect(figures).toMatch(/^Detection time.*n3/)

@@ -10,7 +10,7 @@ import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
 import { contains, encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { sampleBubble } from '../../../src/views/graph/bubble-shapes.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
-import { crossBoxes, newsArrows, probeBoxes } from '../../../src/views/graph/layers/news.ts'
+import { crossBoxes, newsArrows, pathBoxes } from '../../../src/views/graph/layers/news.ts'
 import { nodeShapes } from '../../../src/views/graph/layers/nodes.ts'
 import { sharedShades } from '../../../src/views/graph/layers/shared-bubbles.ts'
 import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
@@ -38,7 +38,7 @@ async function openAt(tick, raw = {}) {
 
 function placed({ input }) {
   const arrows = newsArrows(input)
-  const all = bubblesOf(input, [...crossBoxes(input, arrows), ...probeBoxes(input, arrows)])
+  const all = bubblesOf(input, [...crossBoxes(input, arrows), ...pathBoxes(input, arrows)])
   return {
     shared: all.filter(({ node }) => node === null).map(({ box }) => box),
     own: all.filter(({ node }) => node !== null),

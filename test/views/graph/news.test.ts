@@ -1,4 +1,4 @@
-/** The arrows that show how the nodes came by their entries, and the crosses of the messages that failed. */
+/** The arrows of the past: one node's path, a tree's branches, and the crosses of the messages that failed. */
 import { min, range } from 'd3'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -11,10 +11,12 @@ import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createFrameReader } from '../../../src/sim/trace/derived.ts'
 import { actsOf } from '../../../src/sim/trace/queries/acts.ts'
+import { messagesSentBetween } from '../../../src/sim/trace/queries/sent-messages.ts'
 import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { arrangeChoices } from '../../../src/views/graph/arrangements.ts'
 import { newsArrows } from '../../../src/views/graph/layers/news.ts'
+import { ringedNode } from '../../../src/views/graph/layers/outlines.ts'
 import { keyRow, linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { share, slowTest } from '../../support/cases.ts'
@@ -70,8 +72,12 @@ function checkNews(run) {
       kind === 'deliver' && changes.some(({ member, to }) => member === focus && [SUSPECT, DEAD].includes(to))
     expect(later.filter(tellsVerdict), 'no later message gave the belief').toEqual([])
   }
-  for (const message of [...probe, ...lost])
-    expect(find(message.isLost ? 'drop' : 'deliver', message)).toBeDefined()
+  // A ping to a member that has stopped is drawn up to it, although nobody reads it.
+  for (const message of [...probe, ...lost].filter(({ isLost }) => isLost))
+    expect(find('drop', message)).toBeDefined()
+  const sent = messagesSentBetween(trace, 0, trace.rounds - 1)
+  for (const { from, to, seq } of probe)
+    expect(sent).toContainEqual(expect.objectContaining({ from, to, seq }))
   expect(lost.every(({ isLost }) => isLost)).toBe(true)
 
   if (run.protocol.bySilence && !cluster.topicSides)
@@ -111,6 +117,7 @@ const loss = (percent) => ({ at: 0, kind: 'loss', percent })
 const SWIM = { protocol: 'swim', params: { roundMs: 250 } }
 const CRASH = [220, { actions: [KILL] }]
 const FALSE_POSITIVE = [200, { params: { ...PARAMS, tFailMs: 1000 }, actions: [loss(30)] }]
+const AFTER_LOSS = [200, { actions: [{ ...loss(100), at: 80, to: '5' }] }]
 const SUSPICION = [600, { ...SWIM, actions: [loss(25)] }]
 const PARTITION = [240, { actions: [{ at: 80, kind: 'partition', members: '0-5' }] }]
 
@@ -135,54 +142,67 @@ test.each(PROTOCOLS)('a crash under loss has true news with %s', async (protocol
 })
 
 describe('at rest among twelve nodes', () => {
-  test('a crash shows how the last timestamp reached everyone, in place of the calls', async () => {
+  const numbersIn = (picture) => wordsIn(picture).filter((word) => /^\d$/.test(word))
+  const WITH_SENTENCES = [{}, en, { hasSentences: true }]
+
+  test.each([130, 133])(
+    'a crash shows one path to the ringed node, and no other message, at tick %i',
+    async (tick) => {
+      const picture = await drawGraph(await openAt(tick, CRASH[1]), ...WITH_SENTENCES)
+      const { input } = picture
+      expect([input.calls, input.messages]).toEqual([[], []])
+      expect(newsArrows(input).map(({ hop }) => hop)).toEqual(input.path)
+      expect([input.path[0].from, input.path.at(-1).to]).toEqual([5, ringedNode(input)])
+      expect(input.path.map(({ number }) => number)).toEqual([1, null, 2])
+      expect(numbersIn(picture)).toEqual(['1', '2'])
+      expect(wordsIn(picture)).not.toContain('n5’s timestamp')
+    },
+  )
+
+  test('without its sentences, the path has one label and no numbers', async () => {
+    const picture = await drawGraph(await openAt(130, CRASH[1]))
+    expect(numbersIn(picture)).toEqual([])
+    expect(wordsIn(picture).filter((word) => word === 'n5’s timestamp')).toHaveLength(1)
+  })
+
+  test('a race draws no path', async () => {
     const run = await openAt(130, CRASH[1])
-    const picture = await drawGraph(run)
-    const { input } = picture
-    expect(checkNews(run).deliveries).toHaveLength(11)
-    expect([input.calls, input.messages]).toEqual([[], []])
-    const isFaded = newsArrows(input).map(({ style }) => style.opacity < 0.5)
-    expect(isFaded).toEqual(input.news.deliveries.map(({ from }) => from === 5))
-    expect(wordsIn(picture)).toEqual(
-      expect.arrayContaining(['n5’s old timestamp, passed on', 'sent before the crash', 'time left']),
-    )
-    await drawAt(run, 220)
-    const detected = await drawGraph(run)
-    expect(newsArrows(detected.input).map(({ style }) => style.opacity < 0.5)).toEqual(Array(11).fill(true))
-    expect(wordsIn(detected)).toContain('n5’s timestamp, too old by now')
+    const { input } = drawCluster(run, readTracedCluster(run, en), { compared: { only: () => false } })
+    expect([input.path, input.explained]).toEqual([[], null])
   })
 
-  test('the arrows from before a crash stay faded after a restart', async () => {
-    const { input } = await drawGraph(
-      await openAt(210, { actions: [KILL, { at: 200, kind: 'restart', node: 5 }] }),
-    )
-    const fromMember = input.news.deliveries.filter(({ from }) => from === 5)
-    const isNew = fromMember.map(({ to }) => input.cluster.belief(to, 5) === LIVE)
-    expect(new Set(isNew).size).toBe(2)
-    expect(fromMember.map(({ isBeforeRestart }) => !isBeforeRestart)).toEqual(isNew)
+  test('a belief that no message explains has no path, so the present is shown', async () => {
+    const { input } = await drawGraph(await openAt(241, { ...SWIM, actions: [{ ...KILL, at: 240 }] }))
+    expect(input.path).toEqual([])
+    expect(input.messages.length).toBeGreaterThan(0)
   })
 
-  test('a false positive shows the newer timestamp that was lost on the way to the node', async () => {
-    const run = await openAt(...FALSE_POSITIVE)
-    expect(pairsOf(checkNews(run).lost)).toEqual(['3>5'])
-    expect(wholePicture((await drawGraph(run)).input).filter(({ shape }) => shape === 'cross')).toHaveLength(
-      1,
-    )
+  test('a false positive shows a loss from before its verdict, and none from after it', async () => {
+    const lostOn = async (tick, raw) => {
+      const { input } = await drawGraph(await openAt(tick, raw))
+      const crosses = wholePicture(input).filter(({ shape }) => shape === 'cross')
+      expect(crosses).toHaveLength(input.path.filter(({ isLost }) => isLost).length)
+      return input.path.flatMap(({ isLost, to }) => (isLost ? to === input.explained : []))
+    }
+    // n3's newer timestamp for n5 is lost at 4.85 s, and n5 has decided at 4.53 s.
+    expect(await lostOn(...FALSE_POSITIVE)).toEqual([])
+    expect(await lostOn(...AFTER_LOSS)).toEqual([true])
   })
 
-  test('a suspicion shows the ping that arrived, its lost ack, the helpers, and who told whom', async () => {
-    const run = await openAt(...SUSPICION)
-    const { deliveries, probe } = checkNews(run)
-    expect(probe.slice(0, 2)).toMatchObject([
-      { from: 7, to: 1, isLost: false },
-      { from: 1, to: 7, isLost: true },
-    ])
+  test('a suspicion begins with the ping, its lost ack and one helper', async () => {
+    const picture = await drawGraph(await openAt(...SUSPICION), ...WITH_SENTENCES)
+    const { path } = picture.input
     expect(
-      probe.filter(({ isLost }) => isLost),
-      'one on each of four paths',
-    ).toHaveLength(4)
-    expect(deliveries.map(({ to }) => to).sort((a, b) => a - b)).toEqual([0, 2, 3, 4, 5, 8, 9, 10, 11])
-    expect(wordsIn(await drawGraph(run))).toEqual(expect.arrayContaining(['ack lost', '“I suspect n1”']))
+      path.slice(0, 5).map(({ content, from, to, isLost }) => `${content} ${from}>${to} ${isLost}`),
+    ).toEqual([
+      'probe 7>1 false',
+      'probe 1>7 true',
+      'helper 7>10 false',
+      'helper 10>1 false',
+      'helper 1>10 true',
+    ])
+    expect(new Set(path.slice(5).map(({ content }) => content))).toEqual(new Set(['suspect']))
+    expect(numbersIn(picture).sort()).toEqual(['1', '2', '3'])
   })
 
   test('a partition shows messages of both sides ending at its wall', async () => {
@@ -202,11 +222,13 @@ describe('at rest among twelve nodes', () => {
     expect(lost.map(({ from }) => Math.floor(from / 4)).sort()).toEqual([0, 1, 2])
   })
 
-  test.each([FALSE_POSITIVE, SUSPICION])('no cross lies on another arrow at tick %i', async (tick, raw) => {
+  test.each([AFTER_LOSS, SUSPICION])('no cross lies on another arrow at tick %i', async (tick, raw) => {
     const run = await openAt(tick, raw)
     for (const screen of [SCREENS.laptop, SCREENS['small laptop']]) {
       const arrows = newsArrows((await drawGraph(run, screen)).input)
-      for (const cross of arrows.filter(({ isLost }) => isLost)) {
+      const crosses = arrows.filter(({ hop }) => hop.isLost)
+      expect(crosses.length).toBeGreaterThan(0)
+      for (const cross of crosses) {
         const others = arrows.filter((arrow) => arrow !== cross)
         const points = others.flatMap(({ route }) => range(0, 1, 0.01).map((part) => pointOn(route, part)))
         expect(min(points, (point) => distance(point, cross.route[2]))).toBeGreaterThan(7)
@@ -320,10 +342,10 @@ describe('a suspicion among more than 24 nodes', () => {
     }
   })
 
-  slowTest('shows only its first probe in the mesh, and every branch in the tree', async () => {
+  slowTest('shows one path in the mesh, and every branch in the tree', async () => {
     const run = await openAt(600, { ...SWIM, nodes: 64, actions: [loss(12)] })
-    const { news } = (await drawGraph(run)).input
-    expect([news.deliveries, news.probe[0].from]).toEqual([[], 22])
+    const { news, path } = (await drawGraph(run)).input
+    expect([news.deliveries, path[0].from]).toEqual([[], 22])
 
     run.viewState.set({ arrange: 'tree' })
     const picture = await drawGraph(run)
@@ -334,8 +356,6 @@ describe('a suspicion among more than 24 nodes', () => {
     expect(scene.shapes.filter(({ shape, fill }) => shape === 'circle' && fill === 'suspect')).toHaveLength(
       58,
     )
-    expect(wordsIn(picture)).toEqual(
-      expect.arrayContaining(['ping lost', 'n50 is running', 'running, not told yet']),
-    )
+    expect(wordsIn(picture)).toEqual(expect.arrayContaining(['n50 is running', 'running, not told yet']))
   })
 })

@@ -392,6 +392,6 @@ test('the key of 64 nodes names arrows and purple only while the picture has the
   })
   expect(keyRow(readTracedCluster(run, en), 'links', en)).toMatch(/purple.*Arrows/)
   await drawAt(run, 340)
-  expect(keyRow(readTracedCluster(run, en), 'links', en)).toBe(en.picture.firstHops(6))
+  expect(keyRow(readTracedCluster(run, en), 'links', en)).toBe('')
   expect(keyRow({ ...readTracedCluster(run, en), motion: 'playing' }, 'links', en)).toBe('')
 })
