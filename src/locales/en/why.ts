@@ -81,7 +81,7 @@ export const enWhy = ({ list, number }: Format) => {
       tooOldUnread: (timeout: string) => `The timestamp was over ${timeout} old`,
       wrongClock: (node: number, timeout: string) =>
         `${n(node)}’s clock is wrong. The timestamp looked over ${timeout} old`,
-      noHeartbeat: (timeout: string) => `Over ${timeout} passed with no newer heartbeat`,
+      noHeartbeat: (timeout: string) => `Over ${timeout} passed after the last new heartbeat`,
       noPong: (timeout: string) => `A ping went unanswered for over ${timeout}`,
       phi: (threshold: string) => `With no newer heartbeat, φ passed ${threshold}`,
       unrefuted: 'The suspicion was not refuted in time',

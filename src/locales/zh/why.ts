@@ -77,7 +77,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       tooOld: (timeout) => `时间戳已超过 ${timeout}未更新`,
       tooOldUnread: (timeout) => `列表中的时间戳已超过 ${timeout}未更新`,
       wrongClock: (node, timeout) => `${n(node)} 的时钟不准，时间戳看上去已超过 ${timeout}未更新`,
-      noHeartbeat: (timeout) => `超过 ${timeout}没有更新的心跳`,
+      noHeartbeat: (timeout) => `距上一次收到新心跳已超过 ${timeout}`,
       noPong: (timeout) => `ping 超过 ${timeout}没有应答`,
       phi: (threshold) => `没有更新的心跳，φ 超过了 ${threshold}`,
       unrefuted: '怀疑没有及时得到反驳',

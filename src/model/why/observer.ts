@@ -1,5 +1,5 @@
 /** Chooses the node whose belief about the focus member is explained. The graph rings it, and the chart follows it. */
-import { greatest, range } from 'd3'
+import { greatest, least, range, sort } from 'd3'
 import type { Run } from '../../session/session.ts'
 import { createStore } from '../../session/store.ts'
 import { failedMember, isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
@@ -9,10 +9,10 @@ import { perObject } from '../../sim/core/per-object.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { entriesAt, findChange } from '../../sim/trace/queries/entry-history.ts'
+import { accusationOnset, entriesAt, findChange } from '../../sim/trace/queries/entry-history.ts'
 import { observerInStep } from '../simulated/current-step.ts'
 import { topicSidesOf } from '../traced/topic-sides.ts'
-import { causesOf } from './path.ts'
+import { causesOf, watches } from './path.ts'
 
 interface Choice {
   readonly member: number
@@ -111,20 +111,25 @@ function defaultObserver(run: Run, member: number, observers: readonly number[])
     return isFailed(belief) ? 2 : Number(belief === SUSPECT)
   }
   const worst = Math.max(...observers.map(wrongness))
-  const candidates = observers.filter((node) => wrongness(node) === worst)
-  if (worst === 0 && isRunning(frame, member)) {
-    // Nobody is wrong now, so the chart should show the latest mistake.
-    const entries = entriesAt(trace, member, frame.tick)
-    const lastMistake = (node: number): number =>
-      findChange(entries[node], ({ belief }) => belief !== LIVE)?.position ?? 0
-    return greatest(candidates, lastMistake)
+  let candidates = observers.filter((node) => wrongness(node) === worst)
+  const entries = entriesAt(trace, member, frame.tick)
+  if (worst === 0) {
+    // Nobody is wrong now. The latest change shows the last mistake, or accounts for the detection time.
+    const lastVerdict = (node: number): number =>
+      findChange(entries[node], ({ belief }, previous) => belief !== LIVE && !isFailed(previous.belief))
+        ?.tick ?? 0
+    const latest = Math.max(...candidates.map(lastVerdict))
+    candidates = candidates.filter((node) => lastVerdict(node) === latest)
   }
+  // A bubble names the node whose probe failed first, so a path should begin there too.
+  const firstAccuser = least(observers, (node) => accusationOnset(entries[node])?.position)
   const score = (node: number): number => {
     const causes = causesOf(run, node, member)
-    // The last node to detect a crash accounts for the detection time.
-    const lateness = frame.up[member] !== 1 && worst === 0 ? (causes.at(-1)?.tick ?? 0) : 0
-    const hops = causes.flatMap(({ kind, hops }) => (kind === 'reached' ? hops : []))
-    return lateness * 2 * TELLING_HOPS - Math.abs(hops.length + 1 - TELLING_HOPS)
+    const isOtherProbe = causes.some((cause) => cause.kind === 'pinged' && cause.node !== firstAccuser)
+    const hops = causes.flatMap((cause) => cause.hops).filter(({ content }) => content !== 'helper')
+    return -Math.abs(hops.length - TELLING_HOPS) - (isOtherProbe ? 2 : 0)
   }
-  return greatest(candidates.slice(0, MAX_COMPARED), score)
+  // In a ring, only the watchers have a path before the verdict.
+  const watchersFirst = sort(candidates, (node) => !watches(run, node, member))
+  return greatest(watchersFirst.slice(0, MAX_COMPARED), score)
 }

@@ -61,7 +61,7 @@ export function outlineShapes(input: SceneInput): Shape[] {
   return shapes
 }
 
-/** Names the centre, the selected node and a few stopped ones, unless something else does. */
+/** Names the centre, the selected node, a few stopped ones and those on the path, unless something else does. */
 export function nameTags(input: SceneInput): Shape[] {
   const { cluster, viewport, layoutName } = input
   const { centre } = cluster.metric
@@ -71,6 +71,8 @@ export function nameTags(input: SceneInput): Shape[] {
     cluster.topicSides ? null : centre,
     cluster.selected,
     ...fewStopped(cluster),
+    input.explained,
+    ...input.path.flatMap(({ from, to }) => [from, to]),
   ])) {
     const isSource = layoutName === 'tree' && node === cluster.spread?.origin
     if (node === null || (isNamed(input, node) && !isSource)) continue
