@@ -84,11 +84,18 @@ export interface UndoStep {
   /** Whether the step changed a setting in place, so that undoing it keeps the view too. */
   readonly isRerun?: true
   /** Set if the step started a race, and so moved the cursor and chose the topic. It holds what the race set up. */
-  readonly raced?: { readonly scenario: Scenario; readonly fault: Action | null }
+  readonly raced?: Raced
   /** Whether the step opened another protocol or size, and left the faults behind. */
   readonly isSwitch?: boolean
   /** Marks the start of a gesture. `undone` is the redo stack, which returns if the gesture comes to nothing. */
   readonly gesture?: { readonly key: object; readonly undone: readonly UndoStep[] }
+}
+
+interface Raced {
+  readonly scenario: Scenario
+  readonly fault: Action | null
+  /** The branches as they were before the race. */
+  readonly branches: readonly Branch[]
 }
 
 /** An action that was added, changed or removed. */

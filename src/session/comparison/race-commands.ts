@@ -2,7 +2,7 @@
 
 import { ok, type Result } from '../../sim/core/result.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
-import { checkBranchLimit, rootBranch } from '../branches.ts'
+import { checkBranchLimit, rootBranch, type UndoStep } from '../branches.ts'
 import { withEdits } from '../commands/edit-actions.ts'
 import type { History } from '../commands/history.ts'
 import type { Change, CommandContext } from '../commands/reconciler.ts'
@@ -23,7 +23,10 @@ export interface RaceSetup {
 export interface RaceCommands {
   /** Applies the whole setup as one undo step. */
   setUpRace(setup: RaceSetup): Promise<Result<null>>
-  /** Removes the crash, the update and the settings that the latest race added, and keeps what the user did since. */
+  /**
+   * Removes the crash, the update and the settings that the latest race added, and keeps what the user did since. A
+   * race that the user has only watched leaves no branch and no undo step.
+   */
   takeBackRace(): Promise<void>
 }
 
@@ -45,7 +48,7 @@ export function createRaceCommands(parts: CommandContext, { undo }: History): Ra
     if (edited && !edited.ok) return edited
     const scenario = edited?.value.scenario ?? base
     const start = { twin: comparison, tick }
-    const raced = { scenario, fault }
+    const raced = { scenario, fault, branches: wanted.branches }
     cursor.store.set({ playing: false, returnPlace: null })
     if (rerun) void wanted.push({ ...start, ...toRerun(scenario) }, { raced, isRerun: true })
     else if (fault) {
@@ -55,10 +58,48 @@ export function createRaceCommands(parts: CommandContext, { undo }: History): Ra
     return wanted.confirm(ok(null))
   }
 
+  /** Returns the change that erases a race; null if the user has added anything to it, or named its branch. */
+  const toBeforeRace = (step: UndoStep): Change | null => {
+    const { history, branch } = store.get()
+    const { branches } = wanted
+    const { raced, scenario, cursorTick: tick, twin } = step
+    const left = raced?.branches[step.branch]
+    if (!raced || !left || wanted.scenario !== raced.scenario) return null
+    const index = history.indexOf(step)
+    const [next, ...later] = history.slice(index + 1)
+    const hasOnlyStopped = later.length === 0 && next?.branch === branch && viewState.get().twin === null
+    const count = raced.branches.length
+    const hasOwnBranch = branch !== step.branch
+    const isUntouched = hasOwnBranch
+      ? branch === count && branches.length === count + 1 && branches[branch]?.name === null
+      : branches.length === count && branches[branch]?.name === left.name
+    if (!isUntouched || (next && !hasOnlyStopped)) return null
+    return {
+      branch: step.branch,
+      branches: branches.slice(0, count),
+      history: history.slice(0, index),
+      undone: [],
+      scenario,
+      tick,
+      // Otherwise the next race's crash would lie in a past that has been shown, and fork a branch.
+      seenTick: left.seenTick,
+      twin,
+      transition: step.isRerun && 'rerun',
+    }
+  }
+
   const takeBack = async (): Promise<void> => {
     const { history } = store.get()
     const step = latestRaceStep(history)
     if (step === undefined) return
+    const erasure = toBeforeRace(step)
+    if (erasure) {
+      cursor.store.set({ playing: false })
+      void wanted.set(erasure)
+      viewState.dispatch({ type: 'undo', saved: step.topic, by: 'person' })
+      cursor.store.set({ returnPlace: step.returnPlace })
+      return wanted.caughtUp()
+    }
     if (step === history.at(-1)) return undo()
     const scenario = ownClusterOf(store.get(), registry)
     const isSameRun = !hasSwitchedSince(step, history)

@@ -113,3 +113,74 @@ test('after two questions, one Undo returns to the user’s run', async () => {
   await playOut()
   expect(run.store.get()).toMatchObject({ scenario: OPENING, history: [] })
 })
+
+const scenariosIn = (run) => {
+  const { branches, branch, wantedScenario } = run.store.get()
+  return branches.map(({ id, scenario }) => (id === branch ? wantedScenario : scenario))
+}
+
+test.each([
+  ['one after another', async () => {}],
+  ['with Stop comparing between them', (run) => run.compare(null)],
+])('questions that are asked %s leave no branches behind', async (_, between) => {
+  const { run, ask, playOut } = await open(OPENING)
+  for (const kind of ['timeout', 'protocol', 'exchange', 'fanout', 'relay', 'loss']) {
+    await between(run)
+    await playOut()
+    await ask(kind)
+    // A race with other settings is another run, so the user's stays beside it.
+    expect(scenariosIn(run).slice(0, -1), kind).toEqual(kind === 'protocol' ? [OPENING] : [])
+  }
+  const raced = run.store.get().scenario
+  await run.undo()
+  await playOut()
+  expect([run.store.get().scenario, run.frame.tick, run.viewState.get().twin]).toEqual([OPENING, 30, null])
+  await run.redo()
+  await playOut()
+  expect(run.store.get().scenario).toEqual(raced)
+})
+
+test('questions keep the user’s branches, and the future that the user has seen', async () => {
+  const { run, ask, playOut } = await open(OPENING)
+  await drawAt(run, 800)
+  await drawAt(run, 200)
+  await run.inject({ kind: 'freeze', node: 4, forTicks: 10 })
+  await drawAt(run, 900)
+  await drawAt(run, 300)
+  const own = scenariosIn(run)
+  for (const kind of ['timeout', 'protocol', 'loss', 'timeout']) {
+    await ask(kind)
+    expect(scenariosIn(run).slice(0, -1), kind).toEqual(own)
+  }
+  expect(
+    run.store
+      .get()
+      .branches.map(({ seenTick }) => seenTick)
+      .slice(0, 2),
+  ).toEqual([800, 900])
+  await run.undo()
+  await run.undo()
+  await playOut()
+  expect(run.store.get()).toMatchObject({ scenario: OPENING, history: [] })
+})
+
+const pause = (run) => run.inject({ kind: 'freeze', node: 4 })
+
+test.each(
+  ['timeout', 'protocol'].flatMap((kind) => [
+    [kind, 'named', (run) => run.rename(run.store.get().branch, 'mine'), false],
+    [kind, 'added a fault to', pause, false],
+    [kind, 'added a fault to, and undone that', pause, true],
+  ]),
+)('a race about the %s that the user has %s stays as a branch', async (kind, _, change, isUndone) => {
+  const { run, ask, playOut } = await open(OPENING)
+  await ask(kind)
+  await change(run)
+  await playOut()
+  const changed = run.store.get().scenario
+  if (isUndone) await run.undo()
+  await playOut()
+  await ask('fanout')
+  await ask('loss')
+  expect(scenariosIn(run)).toContainEqual(changed)
+})
