@@ -5,6 +5,7 @@ import { NO_PROMPT } from '../../../src/app/page.ts'
 import { en as t } from '../../../src/locales/en.ts'
 import { useEventFeed } from '../../../src/model/simulated/event-feed.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
+import { DEAD, LIVE } from '../../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { isConverged } from '../../../src/sim/trace/queries/detection.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -35,4 +36,17 @@ test('that no wrong belief is left is said once, and only while it is true', asy
   }
   expect(heard.agreed).toBeGreaterThan(0)
   expect(heard.wrong).toBeGreaterThan(0)
+})
+
+test('a recovery is not spoken once the node has accused the member again', () => {
+  const change = (tick, observer, to) => ({
+    kind: to === LIVE ? 'recovered' : 'false-alarm',
+    tick,
+    observer,
+    node: 3,
+    to,
+  })
+  const events = [change(1, 0, LIVE), change(2, 1, LIVE), change(3, 0, DEAD)]
+  const { lines } = withCurrentLines({ lines: (spoken) => spoken }, 4)
+  expect(lines(events)).toEqual(events.slice(1))
 })

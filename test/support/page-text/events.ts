@@ -197,11 +197,20 @@ function groupsOf(
     const all = passing
     const sortOf = (fact: Passing): number =>
       ({ recovered: 0, refuted: 3 })[fact.what] ?? (isCutOff(fact) ? 1 : 2)
-    groups.push(
-      ...[0, 1, 2, 3]
-        .flatMap((sort) => starsOf(all.filter((fact) => sortOf(fact) === sort)))
-        .sort(([a], [b]) => all.indexOf(a as Passing) - all.indexOf(b as Passing)),
+    const inOrder = (some) => some.toSorted(([a], [b]) => all.indexOf(a) - all.indexOf(b))
+    const stars = inOrder(
+      [0, 1, 2, 3].flatMap((sort) => starsOf(all.filter((fact) => sortOf(fact) === sort))),
     )
+    // The last word on an entry must follow every group that speaks of that entry.
+    const placeOf = (fact: Passing, own: number): number => {
+      const isSame = ({ node, observer }: Passing) => node === fact.node && observer === fact.observer
+      return all.findLast(isSame) === fact ? stars.findLastIndex((star) => star.some(isSame)) : own
+    }
+    const parts = stars.flatMap((star, own) => {
+      const places = star.map((fact) => placeOf(fact, own))
+      return [...new Set(places)].map((place) => star.filter((_, at) => places[at] === place))
+    })
+    groups.push(...inOrder(parts))
     passing = []
   }
   for (const fact of facts)

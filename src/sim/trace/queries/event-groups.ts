@@ -4,6 +4,8 @@
  * Between two major events, false positives share a line, and so do refutations and recoveries,
  * so a partition of twelve nodes is one expandable line instead of 72. Events about one node, or by one node,
  * get their own line. Suspicions across a cut link are not false positives and are grouped separately.
+ *
+ * Read in order, the lines end in the present state: the last line about a belief holds its latest change.
  */
 
 import { type ClusterEvent, isMajorEvent } from './cluster-event.ts'
@@ -44,9 +46,10 @@ export function groupEvents(
       else alarms.push(item)
     }
     // Sort by index, since many events can share a tick.
-    const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
-    const grouped = [apart, alarms, refutations, recoveries].flatMap(group)
-    for (const line of grouped.sort((a, b) => indexOf(a) - indexOf(b))) lines.push(line)
+    const byStart = ([one]: MinorLine, [other]: MinorLine): number =>
+      minor.indexOf(one) - minor.indexOf(other)
+    const grouped = [apart, alarms, refutations, recoveries].flatMap(group).sort(byStart)
+    lines.push(...splitOffLatest(grouped, minor).sort(byStart))
     minor = []
   }
   for (const item of items) {
@@ -58,6 +61,34 @@ export function groupEvents(
   }
   close()
   return lines
+}
+
+/**
+ * A belief that changes back and forth has its latest change in an early line, where a later line would seem to undo
+ * it. Such changes move to lines of their own, each of which begins after the line that it corrects.
+ */
+function splitOffLatest(lines: readonly MinorLine[], events: readonly MinorEvent[]): MinorLine[] {
+  if (lines.length < 2) return [...lines]
+  const latest = new Map<number, MinorEvent>()
+  for (const item of events) latest.set(entryOf(item), item)
+  const lastLines = new Map<number, number>()
+  for (const [index, line] of lines.entries()) for (const item of line) lastLines.set(entryOf(item), index)
+  return lines.flatMap((line, index) => {
+    const parts = lines.map((): MinorEvent[] => [])
+    for (const item of line) {
+      const entry = entryOf(item)
+      parts[latest.get(entry) === item ? (lastLines.get(entry) as number) : index]?.push(item)
+    }
+    return parts.flatMap(lineOf)
+  })
+}
+
+/** No cluster has this many nodes. */
+const ENTRY_STRIDE = 2 ** 14
+
+/** Identifies the member list entry that an event changes. */
+export function entryOf({ observer, node }: BeliefEvent): number {
+  return observer * ENTRY_STRIDE + node
 }
 
 /** Whether an event may share its line. */
