@@ -84,7 +84,7 @@ function splitOffLatest(lines: readonly MinorLine[], events: readonly MinorEvent
 }
 
 /** No cluster has this many nodes. */
-const ENTRY_STRIDE = 2 ** 14
+const ENTRY_STRIDE = 16_384
 
 /** Identifies the member list entry that an event changes. */
 export function entryOf({ observer, node }: BeliefEvent): number {
