@@ -5,8 +5,11 @@ import type { Row } from '../../experiments/sweep/table.ts'
 import {
   comparedCells,
   isClear,
-  judgeCells,
+  isSlight,
+  judgePairs,
   MIN_PAIRS,
+  type Runs,
+  runsOf,
   type Verdict,
 } from '../../experiments/sweep/verdict.ts'
 import { findingsIn } from '../../locales/findings.ts'
@@ -22,6 +25,7 @@ interface Results {
 interface Judged {
   readonly first: Row
   readonly second: Row
+  readonly runs: readonly [Runs, Runs]
   readonly verdict: Verdict
 }
 
@@ -38,7 +42,8 @@ export function describeVerdict(results: Results, rows: readonly Row[], t: Messa
   const points = comparedCells(plan).flatMap(([one, other]): Judged[] => {
     const [first, second] = [rows[one], rows[other]]
     if (!first?.trials || !second?.trials || first.happened + second.happened === 0) return []
-    return [{ first, second, verdict: judgeCells(results, first.outcome, one, other) }]
+    const runs = [runsOf(results, first.outcome, one), runsOf(results, first.outcome, other)] as const
+    return [{ first, second, runs, verdict: judgePairs(...runs) }]
   })
   const unnamed = (...sentences: string[]): VerdictText => ({ sentences, namesOutcome: false })
   const [point] = points
@@ -46,11 +51,16 @@ export function describeVerdict(results: Results, rows: readonly Row[], t: Messa
   if (points.some(({ verdict }) => verdict.kind === 'too-few-runs')) return unnamed(text.tooFew(MIN_PAIRS))
   if (points.every(({ verdict }) => verdict.lower + verdict.higher === 0))
     return unnamed(text.allEqual(points.length * point.verdict.pairs))
-  if (plan.cells.length === 2) return { sentences: describeCells(results, point, t), namesOutcome: true }
   const clear = points.filter(({ verdict }) => isClear(verdict))
+  const slight = clear.length > 0 && clear.every(({ runs }) => isSlight(...runs)) ? [text.slight] : []
+  if (plan.cells.length === 2) {
+    const { lower, higher, pairs } = point.verdict
+    if (lower === higher) return unnamed(text.even(lower, pairs), ...describeFinished(plan, point, t))
+    return { sentences: [...slight, ...describeCells(results, point, t)], namesOutcome: true }
+  }
   if (clear.length === 0) return unnamed(text.mayBeChanceEverywhere)
   const elsewhere = clear.length < points.length ? [text.mayBeChanceElsewhere] : []
-  return { sentences: [...describeLines(plan, clear, t), ...elsewhere], namesOutcome: true }
+  return { sentences: [...slight, ...describeLines(plan, clear, t), ...elsewhere], namesOutcome: true }
 }
 
 function describeCells({ plan }: Results, judged: Judged, t: Messages): readonly string[] {
@@ -70,15 +80,23 @@ function describeCells({ plan }: Results, judged: Judged, t: Messages): readonly
     claimOf(plan, [judged], t)(isLower, shownMs > 0 ? t.format.exactSeconds(shownMs) : ''),
     text.tally(tally),
   )
-  const finishedIn = (row: Row) => ({ count: row.happened, side: cellLabel(plan, row, t) })
   return [
     ...(isClear(verdict) ? [] : [text.mayBeChance]),
     claim,
     ...(isClear(verdict) && tally.agree < pairs ? [text.moreThanChance] : []),
-    ...(first.happened === second.happened
-      ? []
-      : [text.finish(finishedIn(first), finishedIn(second), pairs)]),
+    ...describeFinished(plan, judged, t),
   ]
+}
+
+/** Says how many runs of each side finished, if that differs. */
+function describeFinished(
+  plan: SweepPlan,
+  { first, second, verdict }: Judged,
+  t: Messages,
+): readonly string[] {
+  if (first.happened === second.happened) return []
+  const finishedIn = (row: Row) => ({ count: row.happened, side: cellLabel(plan, row, t) })
+  return [findingsIn(t).finish(finishedIn(first), finishedIn(second), verdict.pairs)]
 }
 
 /** The precision of the means that follow. */

@@ -6,6 +6,7 @@ import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { tableUnitOf } from '../../experiments/sweep/table.ts'
 import {
   isClear,
+  isSlight,
   judgeCells,
   judgePairs,
   MIN_PAIRS,
@@ -180,20 +181,26 @@ function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages
   )
 
   const slower = higherSideOf(verdict)
-  const faster = slower === null ? null : otherSide(slower)
+  const barelyDiffers = slower !== null && isSlight(...times)
+  const faster = slower === null || barelyDiffers ? null : otherSide(slower)
   const areAllFinished = finished.every(({ length }) => length === verdict.pairs)
   const gapMs =
     faster !== null && areAllFinished ? Number(meansMs[otherSide(faster)]) - Number(meansMs[faster]) : 0
   const isOtherProtocol = scenarios[0].protocol !== scenarios[1].protocol
   const sentenceOf = (): string => {
     if (verdict.kind === 'too-few-runs') return text.tooFew(MIN_PAIRS)
+    if (barelyDiffers) return text.raced.barelyChanges(...names, goal)
     if (faster !== null)
       return describeWin(names[faster], goal, gapMs > 0 ? describe(gapMs) : '', isOtherProtocol, t)
     if (meansMs.every((ms) => ms === null)) return text.raced.noneFinished
     return verdict.lower + verdict.higher === 0 ? answer.tie : text.raced.notClearlyFaster
   }
   const finishedIn = (side: Side) => ({ count: finished[side].length, side: names[side] })
-  const ahead = names[verdict.lower > verdict.higher ? 1 : 0]
+  const { lower, higher, pairs } = verdict
+  const tally =
+    lower === higher
+      ? text.even(lower, pairs)
+      : text.raced.sooner(names[lower > higher ? 1 : 0], tallyOf(verdict, t))
   const chart: BarChart = {
     figure: 'time',
     title: bars.titles[goal],
@@ -203,7 +210,7 @@ function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages
         ms === null ? { value: 0, text: bars.never, isOpen: true } : { value: ms, text: describe(ms) },
     ),
     tally: compact([
-      verdict.lower + verdict.higher > 0 && text.raced.sooner(ahead, tallyOf(verdict, t)),
+      lower + higher > 0 && tally,
       !areAllFinished && text.finish(finishedIn(0), finishedIn(1), verdict.pairs),
     ]).join(t.steps.space),
   }

@@ -21,12 +21,20 @@ export interface Verdict {
   readonly higher: number
 }
 
-/** Pairs the runs by trial number. Equal runs, and two unfinished ones, favour neither side. */
+type Pair = readonly [first: number | null, second: number | null]
+
+/** Pairs the runs by trial number. */
+function pairsOf(first: Runs, second: Runs): Pair[] {
+  return first.flatMap((one, trial): Pair[] => {
+    const other = second[trial]
+    return one === undefined || other === undefined ? [] : [[one, other]]
+  })
+}
+
+/** Equal runs, and two unfinished ones, favour neither side. */
 export function judgePairs(first: Runs, second: Runs): Verdict {
   let [pairs, lower, higher] = [0, 0, 0]
-  for (const [trial, one] of first.entries()) {
-    const other = second[trial]
-    if (one === undefined || other === undefined) continue
+  for (const [one, other] of pairsOf(first, second)) {
     const [before, after] = [one ?? Number.POSITIVE_INFINITY, other ?? Number.POSITIVE_INFINITY]
     pairs++
     if (after < before) lower++
@@ -43,22 +51,39 @@ export function isClear({ kind }: Verdict): boolean {
   return kind === 'lower' || kind === 'higher'
 }
 
-/** Judges one outcome of two cells. Their sizes and rounds may differ, so values are compared per node and in ms. */
-export function judgeCells(
-  { plan, found }: { readonly plan: SweepPlan; readonly found: readonly BlockResult[] },
-  outcome: string,
-  first: number,
-  second: number,
-): Verdict {
-  const runsOf = (cell: number): Runs => {
-    const scenario = plan.cells[cell]?.scenario
-    if (!scenario) return []
-    const { unit, factor } = tableUnitOf(plan.measure.outcomes[outcome], scenario)
-    const scale = unit === 'rounds' ? scenario.params.roundMs : factor
-    // Rounding keeps equal values equal after they were scaled by different factors.
-    return valuesByTrial(found, cell, outcome).map((value) => value && rounded(value * scale))
-  }
-  return judgePairs(runsOf(first), runsOf(second))
+const MAX_SLIGHT_RATIO = 1.1
+
+/**
+ * Whether the sides barely differ: most pairs are equal, and the means are within a tenth of each other. The sign test
+ * ignores equal pairs and sizes, so it may find such a difference clear.
+ */
+export function isSlight(first: Runs, second: Runs): boolean {
+  const pairs = pairsOf(first, second)
+  if (pairs.some(([one, other]) => (one === null) !== (other === null))) return false
+  const finished = pairs.filter(([one]) => one !== null)
+  const totals = ([0, 1] as const).map((side) => finished.reduce((sum, pair) => sum + Number(pair[side]), 0))
+  const equal = finished.filter(([one, other]) => one === other).length
+  return equal > finished.length / 2 && Math.max(...totals) <= MAX_SLIGHT_RATIO * Math.min(...totals)
+}
+
+interface Results {
+  readonly plan: SweepPlan
+  readonly found: readonly BlockResult[]
+}
+
+/** Judges one outcome of two cells. */
+export function judgeCells(results: Results, outcome: string, first: number, second: number): Verdict {
+  return judgePairs(runsOf(results, outcome, first), runsOf(results, outcome, second))
+}
+
+/** Returns one outcome of a cell. Sizes and rounds may differ between cells, so values are per node and in ms. */
+export function runsOf({ plan, found }: Results, outcome: string, cell: number): Runs {
+  const scenario = plan.cells[cell]?.scenario
+  if (!scenario) return []
+  const { unit, factor } = tableUnitOf(plan.measure.outcomes[outcome], scenario)
+  const scale = unit === 'rounds' ? scenario.params.roundMs : factor
+  // Rounding keeps equal values equal after they were scaled by different factors.
+  return valuesByTrial(found, cell, outcome).map((value) => value && rounded(value * scale))
 }
 
 /** Returns the cells that a plan compares: its two lines at each value across, or its only two cells. */

@@ -29,6 +29,13 @@ interface Finished {
   readonly side: string
 }
 
+/** By a race's goal. */
+const EVENTS = {
+  detect: 'a crash is detected',
+  forget: 'a crashed node is forgotten',
+  spread: 'an update reaches all nodes',
+}
+
 export const enFindings = ({ number, plural, list }: Format) => ({
   /** By outcome. */
   claims: {
@@ -75,6 +82,8 @@ export const enFindings = ({ number, plural, list }: Format) => ({
   raced: {
     sooner: (side: string, tally: string): string => `Sooner with ${side} ${tally}.`,
     more: (side: string, tally: string): string => `More with ${side} ${tally}.`,
+    barelyChanges: (one: string, other: string, goal: 'detect' | 'forget' | 'spread'): string =>
+      `Going from ${one} to ${other} barely changes how soon ${EVENTS[goal]}.`,
     notClearlyFaster: 'Neither is clearly faster.',
     noneFinished: 'No run has finished on either side.',
     onlyChance: (runs: number): string =>
@@ -85,6 +94,10 @@ export const enFindings = ({ number, plural, list }: Format) => ({
       `Each side has ${number(runs)} ${plural(runs, 'run', 'runs')}, and a bar is the mean of those that finished.`,
     leftOut: (faults: string): string => `These runs leave out your own faults: ${faults}.`,
   },
+  /** Each side is ahead in `each` pairs. */
+  even: (each: number, pairs: number): string =>
+    `Each side is ahead in ${number(each)} of ${number(pairs)} pairs of runs${2 * each < pairs ? ` (${number(pairs - 2 * each)} equal)` : ''}.`,
+  slight: 'There is barely any difference.',
   moreThanChance: 'That is more than chance.',
   mayBeChance: 'The difference may be chance.',
   mayBeChanceElsewhere: 'Elsewhere, any difference may be chance.',

@@ -10,6 +10,8 @@ const either = (subject: string, lower: string, higher: string) => (isLower: boo
 
 const howMany = (subject: string) => either(subject, '更少', '更多')
 
+const EVENTS = { detect: '检测到宕机', forget: '移除宕机节点', spread: '更新传到全部节点' }
+
 export const zhFindings = ({ number }: Format): ReturnType<typeof enFindings> => ({
   claims: {
     allDetected: when('全部节点发现故障'),
@@ -48,6 +50,7 @@ export const zhFindings = ({ number }: Format): ReturnType<typeof enFindings> =>
   raced: {
     sooner: (side, tally) => `“${side}”更快：${tally}。`,
     more: (side, tally) => `“${side}”更多：${tally}。`,
+    barelyChanges: (one, other, goal) => `从“${one}”改为“${other}”，${EVENTS[goal]}的耗时几乎不变。`,
     notClearlyFaster: '两边的快慢没有明显差别。',
     noneFinished: '两边都没有一次运行完成。',
     onlyChance: (runs) => `这 ${number(runs)} 次运行的设置相同，它们之间的差别都出于偶然。`,
@@ -56,6 +59,9 @@ export const zhFindings = ({ number }: Format): ReturnType<typeof enFindings> =>
     means: (runs) => `每边运行 ${number(runs)} 次，横条是已完成运行的均值。`,
     leftOut: (faults) => `这些运行不含你自己加入的故障：${faults}。`,
   },
+  even: (each, pairs) =>
+    `${number(pairs)} 对运行中，两边各领先 ${number(each)} 对${2 * each < pairs ? `（${number(pairs - 2 * each)} 对相同）` : ''}。`,
+  slight: '两边几乎没有差别。',
   moreThanChance: '这超出了随机波动。',
   mayBeChance: '差异可能出于偶然。',
   mayBeChanceElsewhere: '其余各点即使有差异，也可能出于偶然。',

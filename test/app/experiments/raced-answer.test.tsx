@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { racedAnswerOf } from '../../../src/app/experiments/raced-answer.ts'
 import { racedPlanOf } from '../../../src/app/experiments/raced-plan.ts'
-import { rowsOf } from '../../../src/app/experiments/result-summary.ts'
+import { rowsOf, summarizeResults } from '../../../src/app/experiments/result-summary.ts'
 import { SweepResults } from '../../../src/app/experiments/sweep-results.tsx'
 import { initialScenarioOf } from '../../../src/app/playground/controls/changes.ts'
 import { en } from '../../../src/locales/en.ts'
@@ -163,7 +163,8 @@ describe('the experiment', () => {
 
   test('says why loss seems to help', () => {
     const { answer } = measure(OPENING, 'loss', 100)
-    expect(answer.gain).toMatch(/^With Loss 20%, a crash is detected 0\.0\d\ss sooner\.$/)
+    expect(answer.gain).toBe('Going from Loss 0% to Loss 20% barely changes how soon a crash is detected.')
+    expect(answer.price).toBe('With Loss 20%, running nodes are presumed dead more often.')
     expect(answer.notes).toContain(en.race.notes.olderNews)
   })
 
@@ -224,5 +225,106 @@ describe('the experiment', () => {
     ],
   ])('of %s is no race', (_, raw) => {
     expect(racedPlanOf(planOf(raw), registry, en)).toBeNull()
+  })
+})
+
+describe('given each pair’s detection times', () => {
+  const plan = planOf({
+    measure: 'weighing',
+    scenario: { protocol: 'timestamps', params: { roundMs: 250, ticksPerRound: 10, tFailMs: 2000 } },
+    across: { name: 'nodes', values: [5] },
+    lines: { name: 'loss', values: [0, 20] },
+    trials: 30,
+  })
+
+  /** Each kind of pair is its count, and the two times in ticks of 25 ms. */
+  function answersTo(kinds, t = en) {
+    const pairs = kinds.flatMap(([count, ...times]) => Array(count).fill(times))
+    const found = [0, 1].flatMap((cell) =>
+      [0, 1, 2].map((block) => {
+        const allDetected = pairs.slice(10 * block, 10 * block + 10).map((times) => times[cell])
+        return { cell, block, values: { allDetected, falsePositives: allDetected.map(() => 0) } }
+      }),
+    )
+    const results = { plan, found }
+    const { gain, charts } = racedAnswerOf(results, racedPlanOf(plan, registry, t), registry, t)
+    const [summary] = summarizeResults({ ...results, outcome: 'allDetected', centre: 'mean' }, t)
+    return { gain: plain(gain), tally: plain(charts[0].tally), summary: plain(summary) }
+  }
+
+  test('a small difference in a few pairs is barely a change', () => {
+    const pairs = [
+      [22, 80, 80],
+      [8, 80, 70],
+    ]
+    const { gain, tally, summary } = answersTo(pairs)
+    expect(gain).toBe('Going from Loss 0% to Loss 20% barely changes how soon a crash is detected.')
+    expect(tally).toBe('Sooner with Loss 20% in 8 of 30 pairs of runs (0 the other way, 22 equal).')
+    expect(summary).toMatch(/^There is barely any difference\. With/)
+    expect(answersTo(pairs, zh).gain).toMatch(/检测到宕机的耗时几乎不变。$/)
+  })
+
+  test.each([
+    [
+      'a large difference in a few pairs',
+      [
+        [22, 80, 80],
+        [8, 80, 20],
+      ],
+      '0.4 s sooner',
+    ],
+    [
+      'a small difference in most pairs',
+      [
+        [12, 80, 80],
+        [18, 80, 78],
+      ],
+      '0.03 s sooner',
+    ],
+    [
+      'a few runs that only one side finishes',
+      [
+        [22, 80, 80],
+        [8, null, 80],
+      ],
+      'sooner',
+    ],
+  ])('%s is a win', (_, pairs, by) => {
+    const { gain, summary } = answersTo(pairs)
+    expect(gain).toBe(`With Loss 20%, a crash is detected ${by}.`)
+    expect(summary).not.toContain('barely')
+  })
+
+  test.each([
+    [
+      [
+        [15, 80, 70],
+        [15, 80, 90],
+      ],
+      'Each side is ahead in 15 of 30 pairs of runs.',
+    ],
+    [
+      [
+        [4, 80, 70],
+        [4, 80, 90],
+        [22, 80, 80],
+      ],
+      'Each side is ahead in 4 of 30 pairs of runs (22 equal).',
+    ],
+  ])('a tie names no side', (pairs, sentence) => {
+    const { gain, tally, summary } = answersTo(pairs)
+    expect([gain, tally]).toEqual(['Neither is clearly faster.', sentence])
+    expect(summary).toContain(`Detected by all: ${sentence} The mean`)
+    expect(answersTo(pairs, zh).tally).toMatch(/^30 对运行中，两边各领先 \d+ 对/)
+  })
+
+  test('a lead of one pair is no tie', () => {
+    expect(
+      answersTo([
+        [15, 80, 70],
+        [14, 80, 90],
+        [1, 80, 80],
+      ]).tally,
+    ).toMatch(/^Sooner with Loss 20% in 15 of 30/)
   })
 })

@@ -71,7 +71,11 @@ test.each([
   ],
   [SLOW, SLOW, 'All nodes know (rounds): All 6 pairs of runs are equal. The mean is 6 for both.'],
   [SLOW.slice(1), FAST.slice(1), 'All nodes know (rounds): It takes at least 6 runs for each point'],
-  [SLOW, [1, 1, 1, null, null, null], 'The difference may be chance.'],
+  [
+    SLOW,
+    [1, 1, 1, null, null, null],
+    'All nodes know (rounds): Each side is ahead in 3 of 6 pairs of runs. Of 6 runs, 6 finished with Fanout 1, against 3 with Fanout 2.',
+  ],
   [
     SLOW,
     NEVER,
