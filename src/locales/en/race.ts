@@ -81,6 +81,8 @@ export const enRace = ({ number, plural }: Format) => {
       same: 'The two runs now have the same settings.',
       alreadyDead: (names: string, node: number): string =>
         `No winner: with ${names}, all had presumed ${nodeName(node)} dead before it crashed.`,
+      partlyDead: (names: string, node: number): string =>
+        `No winner: with ${names}, some nodes had presumed ${nodeName(node)} dead before it crashed.`,
       notListed: (names: string, node: number): string =>
         `No winner: with ${names}, no view had ${nodeName(node)} when it crashed.`,
       level: {

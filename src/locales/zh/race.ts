@@ -68,6 +68,8 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     same: '两边的设置现在完全相同。',
     alreadyDead: (names, node) =>
       withSpaces`没有胜负：在${names}下，${nodeName(node)} 宕机之前就已被全体判定失效。`,
+    partlyDead: (names, node) =>
+      withSpaces`没有胜负：在${names}下，${nodeName(node)} 宕机之前就已被部分节点判定失效。`,
     notListed: (names, node) => withSpaces`没有胜负：在${names}下，${nodeName(node)} 宕机时不在任何视图中。`,
     level: {
       noMistakes: '两边都没有出现误报。',

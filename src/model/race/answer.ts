@@ -5,7 +5,7 @@ import { describeCount, NO_VALUE } from '../figures/figure.ts'
 import type { Price } from './costs.ts'
 import { describeCost, describePrice, type WeighedPrice, weighPrice } from './price.ts'
 import { isOver, type Subject } from './progress.ts'
-import { type Both, mapBoth, type Race, type Side } from './race.ts'
+import { type Both, mapBoth, type Race, type RunResult, type Side } from './race.ts'
 
 export interface Answer {
   /** Who is faster, or how the race stands. Null until the update has been written. */
@@ -47,11 +47,21 @@ function describeTimes({ subject, results, roundMs }: Race, t: Messages): Both<s
   })
 }
 
-/** Times that read the same are a tie. A run that had given the node up before it crashed has not won anything. */
+/**
+ * Whether a run owes its time to verdicts from before the crash. Where each node has its own timer, one early verdict
+ * does not speed up the others, so it counts only if their timers had nearly run out too.
+ */
+function hadGivenUpEarly({ progress, detection }: RunResult, subject: Subject | null): boolean {
+  if (progress?.ms === 0) return true
+  const headStart = subject?.goal === 'detect' ? detection?.headStart : null
+  return headStart === 'partlyGivenUp' || headStart === 'partlyStale'
+}
+
+/** Times that read the same are a tie. There is no winner if either run had given the node up early. */
 function outcomeOf(race: Race, t: Messages): Side | 'tie' | 'void' | 'open' {
   const [here, there] = mapBoth(race.results, ({ progress }) => progress?.ms ?? Number.POSITIVE_INFINITY)
   const times = describeTimes(race, t)
-  if (here === 0 || there === 0) return 'void'
+  if (race.results.some((result) => hadGivenUpEarly(result, race.subject))) return 'void'
   if (times[0] === times[1]) return times[0] === null ? 'open' : 'tie'
   return here < there ? 0 : 1
 }
@@ -89,8 +99,11 @@ function describeGain(race: Race, names: Both<string>, t: Messages): string | nu
   const { goal, node } = subject
   const outcome = outcomeOf(race, t)
   if (outcome === 'void') {
-    const early = names.filter((_, side) => results[side]?.progress?.ms === 0)
-    return (goal === 'forget' ? answer.notListed : answer.alreadyDead)(t.format.list(early), node)
+    const early = ([0, 1] as const).filter((side) => hadGivenUpEarly(results[side], subject))
+    const earlyNames = t.format.list(early.map((side) => names[side]))
+    if (goal === 'forget') return answer.notListed(earlyNames, node)
+    const hadAll = early.every((side) => results[side].progress?.ms === 0)
+    return (hadAll ? answer.alreadyDead : answer.partlyDead)(earlyNames, node)
   }
   if (outcome === 'tie') return answer.tie
   if (outcome !== 'open') return describeWin(names[outcome], goal, '', race.isOtherProtocol, t)

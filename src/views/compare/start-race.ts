@@ -17,7 +17,7 @@ import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { countAware } from '../../sim/trace/queries/detection.ts'
+import { countAware, countGivenUp, detectionCountsOf } from '../../sim/trace/queries/detection.ts'
 import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
 import { currentComparison } from './commands.ts'
@@ -102,7 +102,11 @@ function startOf(
   if (earlier) return { tick: earlier.at + 1, fault: null, crashed: Number(earlier.node) }
   const running = runningInBoth(run, other)
   // The first node may be a seed or a monitor. A quarter of the way round, the picture has room for a label.
-  const node = running[Math.ceil(running.length / 4)]
+  const preferred = running.slice(Math.ceil(running.length / 4))
+  // Killing a node that is already presumed dead may leave the race without a winner.
+  const frame = run.frameAtCursor()
+  const isTrusted = (one: number): boolean => countGivenUp(detectionCountsOf(frame, one)) === 0
+  const node = preferred.find(isTrusted) ?? preferred[0]
   if (node === undefined) return null
   return { tick: at + 1, fault: { at, kind: 'kill', node }, crashed: node }
 }

@@ -8,7 +8,10 @@ import { simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { faultsInForce } from '../../../src/model/faults-in-force.ts'
+import { describeDetectionTime } from '../../../src/model/figures/detection.ts'
+import { standingsOf } from '../../../src/model/race/answer.ts'
 import { describeCost } from '../../../src/model/race/price.ts'
+import { readRace } from '../../../src/model/race/race.ts'
 import { formedTickOf } from '../../../src/session/commands/new-cluster.ts'
 import { comparisonOf, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
@@ -27,6 +30,7 @@ import { RunBeliefChart } from '../../../src/views/panel/crash-chart.tsx'
 import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain, textsIn } from '../../support/page-text/render.tsx'
+import { pickProtocol } from '../../support/pick-protocol.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { barsIn, showComparison } from '../../support/race.ts'
 import { stubWidth } from '../../support/width.ts'
@@ -314,6 +318,97 @@ describe('the answer', () => {
     expect(panelOf(run).answer).toMatch(
       /^No winner: with Timeout 1 s, all had presumed n5 dead before it crashed\./,
     )
+  })
+})
+
+describe('a node that is presumed dead before it crashes', () => {
+  const cluster = (actions) =>
+    scenarioOf({ ...OPENING, params: { ...OPENING.params, tFailMs: 2000 }, actions })
+  const withTimeout = (tFailMs, actions) =>
+    scenarioOf(withSetting(cluster(actions), 'tFailMs', tFailMs, registry))
+  const SHORTER = { name: 'tFailMs', value: 1000 }
+
+  async function raceToTheEnd(scenario, change, tick = 0) {
+    const { run, manager, playOut } = await ask(scenario, change, tick)
+    await playOut(LAST_ROUND)
+    if (panelOf(run).buttons[0] === 'Run until both finish') manager.playUntilBothFinish()
+    const otherRun = await playOut(LAST_ROUND)
+    const race = readRace(run, otherRun)
+    return { run, race, headStarts: race.results.map(({ detection }) => detection.headStart) }
+  }
+
+  describe.each([
+    [2000, 1000],
+    [1000, 2000],
+  ])('with a timeout of %i ms against %i', (own, other) => {
+    const shorter = own < other ? 0 : 1
+    const raceWith = (actions) => raceToTheEnd(withTimeout(own, actions), { name: 'tFailMs', value: other })
+
+    test('gives no winner if the other timeouts had nearly run out', async () => {
+      const { run, race, headStarts } = await raceWith([
+        { at: 380, kind: 'loss', percent: 100, from: '', to: '1' },
+        { at: 400, kind: 'partition', members: '5' },
+        { ...KILL, at: 425 },
+      ])
+      expect(headStarts[shorter]).toBe('partlyStale')
+      expect(panelOf(run).answer).toMatch(
+        /^No winner: with Timeout 1 s, some nodes had presumed n5 dead before it crashed\./,
+      )
+      expect(panelOf(run, zh).answer).toMatch(/^没有胜负.*n5 宕机之前就已被部分节点判定失效/)
+      expect(standingsOf(race, en).map(({ text }) => text)).toEqual(
+        race.results.map(({ detection }) =>
+          en.race.standing.finished(describeDetectionTime(detection.ms, en)),
+        ),
+      )
+    })
+
+    test('keeps its winner if the other nodes still had to wait', async () => {
+      const { run, race } = await raceWith([
+        { at: 400, kind: 'loss', percent: 100, from: '', to: '1' },
+        { ...KILL, at: 460 },
+      ])
+      expect(race.results[shorter].detection.firstMs, 'a verdict from before the crash').toBe(0)
+      expect(panelOf(run).answer).toMatch(/^With Timeout 1 s, a crash is detected sooner\./)
+    })
+
+    test('is a fair race once all have taken that back', async () => {
+      const { run } = await raceWith([
+        { at: 200, kind: 'partition', members: '5', forTicks: 60 },
+        { ...KILL, at: 400 },
+      ])
+      expect(panelOf(run).answer).toMatch(/^With Timeout 1 s, a crash is detected sooner\./)
+    })
+  })
+
+  test.each([
+    ['swim', 'timestamps'],
+    ['timestamps', 'swim'],
+  ])('gives no winner if some of SWIM’s nodes had the verdict, asked from %s', async (own, other) => {
+    const run = openLocalRun(OPENING)
+    await pickProtocol(run, own)
+    const { difference, rerun } = proposalFor(
+      { name: 'protocol', value: other },
+      run.store.get().scenario,
+      registry,
+    )
+    const actions = [
+      { at: 400, kind: 'partition', members: '0-5' },
+      { ...KILL, at: 1000 },
+    ]
+    const raced = await raceToTheEnd(scenarioOf({ ...rerun, actions }), { difference, rerun: null })
+    expect(raced.headStarts[own === 'swim' ? 0 : 1]).toBe('partlyGivenUp')
+    expect(panelOf(raced.run).answer).toMatch(/^No winner: with SWIM, some nodes had presumed n5 dead/)
+  })
+
+  test('is passed over if the page has another to kill', async () => {
+    const muted = cluster([{ at: 200, kind: 'loss', percent: 100, from: '3', to: '' }])
+    const { run } = await ask(muted, SHORTER, 400)
+    expect(run.store.get().wantedScenario.actions.at(-1)).toMatchObject({ kind: 'kill', node: 4 })
+  })
+
+  test('is killed if the page has no other', async () => {
+    const { run } = await ask(cluster([{ at: 200, kind: 'partition', members: '0-5' }]), SHORTER, 400)
+    expect(run.store.get().wantedScenario.actions.at(-1)).toMatchObject({ kind: 'kill', node: 3 })
   })
 })
 
