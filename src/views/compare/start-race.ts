@@ -5,12 +5,7 @@ import { crashedNodeOf, type Subject } from '../../model/race/progress.ts'
 import type { Both } from '../../model/race/race.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import { formedTickOf } from '../../session/commands/new-cluster.ts'
-import {
-  comparisonOf,
-  comparisonScenario,
-  type Difference,
-  msPerTick,
-} from '../../session/comparison/comparison.ts'
+import { comparisonOf, comparisonScenario, msPerTick } from '../../session/comparison/comparison.ts'
 import type { RaceSetup } from '../../session/comparison/race-commands.ts'
 import type { Run } from '../../session/session.ts'
 import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
@@ -57,7 +52,7 @@ export async function startRace(
   const comparison = comparisonOf({ changes, without, also }, now)
   const scenario = rerun ?? run.store.get().wantedScenario
   const other = comparisonScenario(scenario, difference, run.registry)
-  const start = other.ok && startOf(run, [scenario, other.value], difference, shownGoal)
+  const start = other.ok && startOf(run, [scenario, other.value], { difference, rerun }, shownGoal)
   if (!start || !mayStart(run.viewState.get(), start.fault !== null))
     return run.compare(comparison).then(manager.showComparison)
 
@@ -89,14 +84,17 @@ export function mayStart({ hide }: ViewState, addsFault: boolean): boolean {
 function startOf(
   run: Run,
   [scenario, other]: Both<Scenario>,
-  difference: Difference,
+  { difference, rerun }: Proposal,
   shownGoal: Subject['goal'] | undefined,
 ): Start | null {
   const question = questionOf(scenario, other, difference, run.registry)
   const goal = shownGoal ?? question.goal
   if (goal === null) return null
   const countsTraffic = priceOf(question, goal) !== 'falsePositives'
-  const at = freshStart(run, [scenario, other], countsTraffic ? TRAFFIC_ROUNDS : 0)
+  // A cluster without faults that is run again has no past to keep, so its race does not depend on the cursor.
+  const startsOver = rerun !== null && scenario.actions.length === 0
+  const earliestMs = startsOver ? 0 : run.wantedTick * msPerTick(run.store.get().wantedScenario)
+  const at = freshStart(run, [scenario, other], earliestMs, countsTraffic ? TRAFFIC_ROUNDS : 0)
   if (goal === 'spread') return startOfUpdate(run, other, at)
   const earlier = crashToReplay(run, scenario, other, shownGoal !== undefined)
   if (earlier) return { tick: earlier.at + 1, fault: null, crashed: Number(earlier.node) }
@@ -161,12 +159,14 @@ function runningInBoth(run: Run, other: Scenario): number[] {
   return [...frame.up.keys()].filter((node) => node < other.nodes && isRunning(frame, node))
 }
 
-/** The next start of a round at which both clusters have formed, and have then run for `steadyRounds` of their own. */
-function freshStart(run: Run, scenarios: Both<Scenario>, steadyRounds: number): number {
+/**
+ * The first start of a round, from `earliestMs` on, at which both clusters have formed, and have then run for
+ * `steadyRounds` of their own.
+ */
+function freshStart(run: Run, scenarios: Both<Scenario>, earliestMs: number, steadyRounds: number): number {
   const { roundMs, ticksPerRound } = scenarios[0].params
   const readyMs = scenarios.map(
     (one) => formedTickOf(one, run.registry) * msPerTick(one) + steadyRounds * one.params.roundMs,
   )
-  const nowMs = run.wantedTick * msPerTick(run.store.get().wantedScenario)
-  return Math.max(MIN_ROUNDS, Math.ceil(Math.max(nowMs, ...readyMs) / roundMs)) * ticksPerRound
+  return Math.max(MIN_ROUNDS, Math.ceil(Math.max(earliestMs, ...readyMs) / roundMs)) * ticksPerRound
 }

@@ -1,5 +1,5 @@
 /** Each question starts from the user's own cluster, whatever was asked before. */
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { withSetting } from '../../../src/app/playground/controls/changes.ts'
 import { ownClusterOf } from '../../../src/session/comparison/own-cluster.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
@@ -7,7 +7,7 @@ import { WORKER_REGISTRY as registry } from '../../../src/sim/engine/browser-reg
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { askQuestion } from '../../../src/views/compare/start-race.ts'
 import { suggestionsFor } from '../../../src/views/compare/suggestions.ts'
-import { someOf } from '../../support/cases.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { pickProtocol } from '../../support/pick-protocol.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -55,6 +55,30 @@ test.each(CLUSTERS)(
     }
   },
 )
+
+describe('“Which detects a crash sooner” gives the same two runs and the same kill from either side', () => {
+  /** Opens a protocol and a size through the menus, watches for some rounds, and asks. */
+  async function raceFrom(protocol, nodes, watchedRounds) {
+    const { run, ask, playOut } = await open(OPENING)
+    await pickProtocol(run, protocol)
+    await run.resize(nodes)
+    await playOut()
+    await drawAt(run, run.wantedTick + watchedRounds * run.trace.ticksPerRound)
+    return (await ask('protocol')).scenarios
+  }
+
+  async function expectSameRace(nodes, watchedRounds) {
+    const [timestamps, swim] = await raceFrom('timestamps', nodes, watchedRounds)
+    expect([timestamps, swim]).toMatchObject([
+      { protocol: 'timestamps', nodes, actions: [{ kind: 'kill' }] },
+      { protocol: 'swim', nodes, actions: timestamps.actions },
+    ])
+    expect(await raceFrom('swim', nodes, 0)).toEqual([swim, timestamps])
+  }
+
+  test.each([0, 40])('with 12 nodes, after %i rounds of watching', (rounds) => expectSameRace(12, rounds))
+  slowTest('with 64 nodes', () => expectSameRace(64, 0))
+})
 
 test('what the user did during a race stays, while the question’s crash and network go', async () => {
   const { run, ask, playOut } = await open(OPENING)
