@@ -154,7 +154,7 @@ test('Next step shows one merge, and Back reverses it @smoke', async ({ page }) 
   await expect(caption(page)).toHaveText(
     'n1 offers to swap lists with n0. n0 takes 2 newer entries. The reply is on its way.',
   )
-  await expect(page.getByRole('group', { name: 'n1 sent' })).toContainText('n12.00self')
+  await expect(page.getByRole('group', { name: /^n1’s / })).toContainText('n12.00self')
   await expect(page.getByRole('group', { name: 'message', exact: true })).toContainText('n12.00')
   await expect(page.getByRole('group', { name: 'n0 after the merge' })).toContainText('n11.50→2.00')
   await expect(page.locator('.merge-table'), 'the graph shows every row').toContainClass('unseen')

@@ -47,7 +47,7 @@ export const enGraph = ({ number, plural }: Format) => {
     merge: {
       sender: (node: number): string => `${nodeName(node)} sent`,
       at: (node: number): string => `at ${nodeName(node)}`,
-      asSent: 'as sent',
+      sentAgo: (time: string): string => `sent ${time} ago`,
       message: 'message',
       receiver: (node: number): string => `${nodeName(node)} after the merge`,
       held: (node: number): string => `${nodeName(node)} had`,

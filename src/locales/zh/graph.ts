@@ -38,9 +38,9 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       more: (count) => `另有 ${number(count)} 个`,
     },
     merge: {
-      sender: (node) => `${nodeName(node)} 发送时`,
+      sender: (node) => `${nodeName(node)} 发送的`,
       at: (node) => `${nodeName(node)} 处`,
-      asSent: '发送时',
+      sentAgo: (time) => `发送于 ${time}前`,
       message: '消息',
       receiver: (node) => `${nodeName(node)} 合并后`,
       held: (node) => `${nodeName(node)} 原有`,

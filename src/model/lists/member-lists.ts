@@ -151,7 +151,12 @@ export interface Merge {
   readonly isLost: boolean
   /** The lists when the message was sent; null if that round is no longer in memory. */
   readonly sent: MemberLists | null
-  /** The rows of the sender's table that changed by sending, as when push-sum halves its sum and weight. */
+  /** Says when the message was sent, if its sender's list has changed since. Otherwise it is empty. */
+  readonly sentNote: string
+  /**
+   * The rows of the sender's table that changed by sending, as when push-sum halves its sum and weight. There are
+   * none once the table has changed again.
+   */
   readonly sentChanges: RowChanges
   /** The entries that the message carries; null while they are being fetched. */
   readonly rows: readonly MessageRow[] | null

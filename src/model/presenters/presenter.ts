@@ -55,7 +55,7 @@ export interface Presenter {
   /** Replaces the graph's default caption, which describes the focus member. */
   describeStatus?(source: Source): string
   /**
-   * Set if a node sends before it updates its own list within a step. A message is then shown with its
+   * Set if a node sends before it updates its own list within a step. A message is then a copy of its
    * sender's list from before that step, instead of after it.
    */
   readonly sendsFirst?: true

@@ -7,7 +7,7 @@ import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/c
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
-import { slowTest, someOf } from '../../support/cases.ts'
+import { someOf } from '../../support/cases.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt } from '../../support/open-run.ts'
 
@@ -106,31 +106,6 @@ describe('a step by message', () => {
     await drawAt(run, 90)
     expect((await drawGraph(run)).input.cluster.merge).toBeNull()
   })
-
-  slowTest(
-    'marks the sender’s list "as sent" exactly when one of its beliefs has changed since',
-    async () => {
-      const run = await opening(5)
-      await run.load({ ...run.store.get().scenario, params: { exchange: 'push-pull', tFailMs: 250 } })
-      await drawAt(run, 80)
-      const marks = []
-      for (let steps = 0; steps < 20; steps++) {
-        await run.player.stepMessage(1)
-        run.player.draw(0, false)
-        const { input, scene } = await drawGraph(run)
-        const { merge, lists } = input.cluster
-        if (!merge?.sent) continue
-        const beliefsIn = (some) =>
-          some.members.map((member) => some.belief(merge.flight.from, member)).join()
-        const isMarked = textsOf(scene.groups.find(({ kind }) => kind === 'merge sender').shapes).includes(
-          'as sent',
-        )
-        expect(isMarked).toBe(beliefsIn(merge.sent) !== beliefsIn(lists))
-        marks.push(isMarked)
-      }
-      expect(new Set(marks)).toEqual(new Set([true, false]))
-    },
-  )
 
   test('names the senders of a dead member’s last timestamp', async () => {
     const run = await opening(5)

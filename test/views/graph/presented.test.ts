@@ -123,5 +123,5 @@ test('the sender’s card shows the same instant as the others, although its mes
     .slice(-2)
   expect(bar.width / track.width, 'of its 1.5 s').toBeCloseTo(1.3 / 1.5, 1)
   run.viewState.set({ present: false })
-  expect(senderIn(await drawGraph(run)), 'a table says that it is older').toMatch(/as sent.*1\.5 s/)
+  expect(senderIn(await drawGraph(run)), 'and so does a table').toMatch(/n3 \/ 0 \/ 1\.3 s/)
 })

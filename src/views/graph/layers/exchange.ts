@@ -4,7 +4,7 @@
  * clear of their lists.
  */
 
-import { range } from 'd3'
+import { cross, range } from 'd3'
 import { LOST_AT } from '../../../model/cluster.ts'
 import type { Merge } from '../../../model/lists/member-lists.ts'
 import { pointOn } from '../../../ui/draw/curve.ts'
@@ -16,12 +16,14 @@ import {
   distance,
   moved,
   type Point,
+  type Size,
   scaled,
 } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../../ui/draw/pen.ts'
 import { firstClear } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
+import { type TextBox, textTag } from '../../../ui/draw/text-box.ts'
 import { clearPlace, flightBetween, hidesNode } from '../card-placement.ts'
 import { squareAt } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
@@ -65,7 +67,7 @@ export function exchangeScene(
   labels: readonly Box[],
 ): ExchangeScene {
   const { t, cluster, level, progress } = input
-  const { flight, isLost, sent, sentChanges } = merge
+  const { flight, isLost, sentChanges } = merge
   const { from, to } = flight
   const whole = landingOf(input, tables, merge)
   // A message to a node that is down travels the whole way. Any other lost message stops half-way.
@@ -114,28 +116,18 @@ export function exchangeScene(
     draw(createPen(shapes, box, box.width / width), merged)
     return shapes
   }
-  // Show the sender's list as it was when the message was sent. It may have changed since, and would not
-  // match the card. If a belief or a suspicion's timer has changed since, say so, because the other views
-  // show the new one.
-  const isOutdated = sent?.members.some(
-    (member) =>
-      sent.belief(from, member) !== tables.lists.belief(from, member) ||
-      (!sent.drains && sent.left(from, member) !== tables.lists.left(from, member)),
-  )
-  // A sentence is read against the other nodes', so it shows the same instant as they do.
-  const asSent =
-    sent && !input.sizes?.card
-      ? { ...tables, lists: sent, changes: sentChanges, note: isOutdated ? t.merge.asSent : '' }
-      : tables
-  add('sender', t.merge.sender(from), [...listShapes(input, asSent, from), ...badgeShapes(input, from)])
+  add('sender', cluster.lists?.title(from) ?? null, [
+    ...listShapes(input, { ...tables, changes: sentChanges }, from),
+    ...badgeShapes(input, from),
+  ])
   const covers = [copyBox]
   if (!isMovedList)
     add('own', cluster.lists?.title(to) ?? null, [
       ...listShapes(input, tables, to),
       ...badgeShapes(input, to),
     ])
-  if (list) {
-    const listRest = { ...moved(block, list, scale), ...scaled(list, scale) }
+  const listRest = list && { ...moved(block, list, scale), ...scaled(list, scale) }
+  if (listRest) {
     const listBox = isMovedList
       ? flightBetween(input, centreOf(ownBox), listRest, [from, to])(eased(progress.step, 0, FLIGHT[0] + 0.1))
       : listRest
@@ -143,6 +135,16 @@ export function exchangeScene(
     covers.push(listBox)
   }
   add('message', t.merge.message, drawn(copyBox, copy.width, landing.drawCopy))
+  if (merge.sentNote) {
+    const lists = listBoxesOf(input, isMovedList ? [from] : [from, to])
+    const texts = [...lists, ...labels, ...(listRest ? [listRest] : [])]
+    const rest = placeTab(input, [from, to], tabOf(merge.sentNote, scale), card, texts)
+    // The tab is part of the card, so it moves and shrinks with it.
+    const share = copyBox.width / card.width
+    const corner = moved(copyBox, { x: rest.x - card.x, y: rest.y - card.y }, share)
+    add('sent', null, tabOf(merge.sentNote, scale * share).at(corner))
+    covers.push({ ...corner, ...scaled(rest, share) })
+  }
   const copyAt = { x: (card.x - block.x) / scale, y: (card.y - block.y) / scale }
   add(
     'steps',
@@ -150,6 +152,36 @@ export function exchangeScene(
     drawn(block, landing.size.width, (pen) => landing.drawSteps(pen, merged, copyAt)),
   )
   return { covers, groups }
+}
+
+function tabOf(text: string, scale: number): TextBox {
+  return textTag({ text, size: 11 }, scale, { fill: 'panel', ink: 'ink', line: 1.25, radius: 6 })
+}
+
+/**
+ * Places the tab that says when the message was sent, on whichever edge of the landed card has room. As a line of the
+ * card, it would push the merge away from its receiver on a phone.
+ */
+function placeTab(
+  input: SceneInput,
+  involved: readonly number[],
+  { width, height }: Size,
+  card: Box,
+  texts: readonly Box[],
+): Box {
+  const { room, tools = [] } = input.viewport
+  const places = cross(
+    [card.y + card.height, card.y - height],
+    [card.x + card.width - width, card.x],
+    (y, x) => ({ x, y, width, height }),
+  )
+  const bodies = input.positions.map((position) => squareAt(position, input.radius))
+  const ends = involved.map((node) => bodies[node] as Box)
+  return (
+    firstClear(places, [...bodies, ...tools, ...texts], room) ??
+    firstClear(places, [...ends, ...tools, ...texts], room) ??
+    clearPlace(input, places[0] as Box, { involved, texts: [card, ...texts] })
+  )
 }
 
 /**

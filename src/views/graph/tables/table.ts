@@ -137,7 +137,7 @@ export interface TableInput {
   readonly hasVerdicts: boolean
   readonly muted: Muted
   readonly t: Messages
-  /** A word or two for the free end of the heading row, such as "as sent". */
+  /** A word or two for the free end of the heading row, such as "at n3". */
   readonly note?: string
   /** Whether a row holds the update that is being followed. */
   marks?(observer: number, member: number): boolean
