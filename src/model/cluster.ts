@@ -317,7 +317,7 @@ export interface ShownStep {
   readonly retries: readonly Call[]
   readonly timeouts: readonly Timeout[]
   /** What the step's one message carries, and the lists when it was sent. Null if it carries no entries. */
-  readonly copy: Pick<Merge, 'shortKind' | 'rows' | 'sent'> | null
+  readonly copy: Pick<Merge, 'shortKind' | 'rows' | 'sent' | 'sentNote'> | null
   readonly changes: RowChanges
   /**
    * Returns the cluster as it was just before the step. The graph shows that until the step's animation takes
