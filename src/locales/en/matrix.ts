@@ -26,7 +26,6 @@ export const enMatrix = ({ number, plural }: Format) => ({
     listOf: 'list of',
     timeout: 'timer fires at',
     lost: (kind: string): string => `${kind}, lost`,
-    asSent: (kind: string, sender: number): string => `${kind} (${nodeName(sender)}’s row as sent)`,
     sort: 'Sort by',
     sorts: { id: 'id', age: 'age', side: 'side' },
   },

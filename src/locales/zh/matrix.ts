@@ -25,7 +25,6 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
     listOf: '持有者',
     timeout: '计时器到期',
     lost: (kind) => `${kind}，已丢失`,
-    asSent: (kind, sender) => `${kind}（${nodeName(sender)} 行为发送时的内容）`,
     sort: '排序',
     sorts: { id: '编号', age: '距今时长', side: '分区' },
   },

@@ -1,7 +1,7 @@
 /** Draws the member lists as rows of entries, in the marks of the graph's tables. Lengths are in pixels at scale 1. */
 
 import { type Cluster, isDown } from '../../model/cluster.ts'
-import type { MemberListRow, MemberLists } from '../../model/lists/member-lists.ts'
+import type { MemberListRow } from '../../model/lists/member-lists.ts'
 import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { type Size, scaled } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen, textWidth } from '../../ui/draw/pen.ts'
@@ -34,40 +34,25 @@ interface Entry {
   readonly hasFollowed: boolean
 }
 
-/** Returns the lists as the step's sender had them, if its own has changed since and would not match the message. */
-export function listsAsSent(cluster: Cluster, node: number): MemberLists | null {
-  const { step, lists } = cluster
-  const sent = step?.copy?.sent
-  const call = step?.calls[0]
-  if (!sent || !lists || call?.from !== node || call.to === node) return null
-  const differs = (member: number): boolean =>
-    sent.belief(node, member) !== lists.belief(node, member) ||
-    sent.row(node, member).value !== lists.row(node, member).value
-  return isDown(cluster, node) || lists.members.some(differs) ? sent : null
-}
-
 export function entryShapes({ cluster, pairs, axes, t }: MatrixInput, grid: Grid): Scene {
   const { entryScale, first } = grid
-  const { step, spread } = cluster
-  if (entryScale === null || cluster.lists === null) return []
+  const { step, spread, lists } = cluster
+  if (entryScale === null || lists === null) return []
   const shapes: Shape[] = []
   const size = scaled(grid.cell, 1 / entryScale)
   for (let at = first.row; at < first.row + grid.rows; at++) {
     const observer = axes.rows[at] as number
-    const sent = listsAsSent(cluster, observer)
-    if (!sent && isDown(cluster, observer)) {
+    if (isDown(cluster, observer)) {
       const box = rowBox(grid, at)
       drawNote(createPen(shapes, box, entryScale), scaled(box, 1 / entryScale), cluster, observer)
       continue
     }
-    const lists = sent ?? cluster.lists
     for (let column = first.column; column < first.column + grid.columns; column++) {
       const member = axes.columns[column] as number
       const row = lists.row(observer, member)
       const isSelf = observer === member
       if (!isSelf && pairs.hidden.has(row.belief)) continue
       const hasState = isSelf || (lists.headings.state !== '' && row.belief !== UNKNOWN)
-      const holdsFollowed = spread?.origin === member && spread.has(observer)
       drawEntry(createPen(shapes, boxOf(grid, { row: at, column }), entryScale), size, {
         row,
         old: step?.changes(observer, member) ?? null,
@@ -75,7 +60,7 @@ export function entryShapes({ cluster, pairs, axes, t }: MatrixInput, grid: Grid
         isSelf,
         hasLabel: cluster.detectsFailures && !isSelf && isSuspectedOrFailed(row.belief),
         wrongState: lists.checkVerdict(observer, member, row.belief) && t.verdicts.label(row.state),
-        hasFollowed: holdsFollowed && (!sent || sent.stamp(observer, member) >= (spread.stamp ?? 0)),
+        hasFollowed: spread?.origin === member && spread.has(observer),
       })
     }
   }

@@ -6,7 +6,6 @@ import { createPen, wrapText } from '../../ui/draw/pen.ts'
 import { filledRect, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { arrowheads } from '../graph/routes.ts'
 import { positionOf } from './axes.ts'
-import { listsAsSent } from './entries.ts'
 import { boxOf, type Grid, grown, isInGrid, rowBox } from './geometry.ts'
 import type { MatrixInput } from './input.ts'
 
@@ -79,16 +78,23 @@ function callArrow(input: MatrixInput, { from, to, progress, isLost }: Call): Sc
   return [shaft, { shape: 'cross', ...at, size: 0.35 * textPx, ink: 'alarm', width: 2.5, opacity: 1 }]
 }
 
-/** From each entry of the message that changed the receiver's list, along the edge of its column. */
+/**
+ * From each entry of the message that changed the receiver's list, along the edge of its column. An entry that the
+ * sender has replaced since has no arrow, which would lead from one value to another.
+ */
 function takenArrows(input: MatrixInput, { calls: [call], copy, changes }: ShownStep): Scene {
-  const { axes, layout } = input
+  const { axes, layout, cluster } = input
   const { grid, textPx } = layout
   if (!call || !copy?.rows || grid.entryScale === null) return []
   const [from, to] = [rowY(input, call.from), rowY(input, call.to)]
   const reach = Math.sign(to - from) * grid.cell.height
+  const isStillHeld = (member: number): boolean =>
+    (['stamp', 'belief'] as const).every(
+      (part) => copy.sent?.[part](call.from, member) === cluster.lists?.[part](call.from, member),
+    )
   return copy.rows.flatMap(({ member, isNew }) => {
     const column = axes.columns.indexOf(member)
-    if (column < 0 || !isNew || !changes(call.to, member)) return []
+    if (column < 0 || !isNew || !changes(call.to, member) || !isStillHeld(member)) return []
     const at = (y: number): Point => ({ x: grid.x + (column + 0.5) * grid.cell.width + sideStep(grid), y })
     const [start, end] = [from, to - 0.45 * reach]
     return arrow([at(start), at((start + end) / 2), at(end)], 0.6 * textPx, 1)
@@ -100,14 +106,9 @@ function sideStep({ cell, entryScale }: Grid): number {
   return Math.min(cell.width / 2 - 5, 34 * (entryScale ?? 1))
 }
 
-function describeCall(
-  { cluster, t }: MatrixInput,
-  { copy }: ShownStep,
-  call: ShownStep['calls'][number],
-): string {
+function describeCall({ t }: MatrixInput, { copy }: ShownStep, call: ShownStep['calls'][number]): string {
   const kind = call.label ?? copy?.shortKind ?? ''
-  if (call.isLost) return t.matrix.lost(kind)
-  return listsAsSent(cluster, call.from) ? t.matrix.asSent(kind, call.from) : kind
+  return call.isLost ? t.matrix.lost(kind) : kind
 }
 
 /** Names the first message beside its arrow, or says that a timer expired at a node. */
@@ -117,15 +118,20 @@ function stepLabels(input: MatrixInput, step: ShownStep): Scene {
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
   const size = 0.95 * textPx
   const [call] = step.calls
+  const sentNote = step.copy?.sentNote
   if (call && labels === 'below') {
     const { name } = input.cluster
-    const text = `${name(call.from)} → ${name(call.to)} · ${describeCall(input, step, call)}`
+    const route = `${name(call.from)} → ${name(call.to)}`
+    const text = [route, describeCall(input, step, call), sentNote].filter(Boolean).join(' · ')
     const { x, y, width } = rowBox(grid, grid.rows)
     pen.text(text, x + width / 2, y + textPx, { size, anchor: 'middle', maxWidth: width })
   } else if (call && labels === 'gutter') {
     const right = grid.x - margin - (BEND + 0.7) * textPx
     const maxWidth = Math.min(right - 2, 1.5 * gutter)
-    const lines = wrapText(describeCall(input, step, call), size, maxWidth)
+    const lines = [
+      ...wrapText(describeCall(input, step, call), size, maxWidth),
+      ...(sentNote ? sentNote.split(' ') : []),
+    ]
     const top = (rowY(input, call.from) + rowY(input, call.to) - (lines.length - 1) * 1.2 * size) / 2
     for (const [at, line] of lines.entries())
       pen.text(line, right, top + at * 1.2 * size, { size, anchor: 'end', maxWidth })

@@ -8,7 +8,7 @@ import { cellStyle, opacityOfStyle } from '../../../src/views/matrix/cell-style.
 import { boxOf, cellAt, FIRST_CELL, fittedLayout } from '../../../src/views/matrix/geometry.ts'
 import { pairPicture } from '../../../src/views/matrix/scene.ts'
 import { someOf } from '../../support/cases.ts'
-import { labelsOf } from '../../support/graph.ts'
+import { labelsOf, textsOf } from '../../support/graph.ts'
 import { readMatrix } from '../../support/matrix.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -60,10 +60,11 @@ test.each([
   expect(labelsOf(marks).filter(({ size }) => size < 11)).toEqual([])
 })
 
-test('a taken entry shows its old and its new timestamp, which the sender’s row has too', async () => {
+test('a taken entry shows its old and its new timestamp, and an arrow if the sender’s row still has it', async () => {
   const run = await open({ nodes: 12, params }, 60)
   await step(run)
   let taken = 0
+  let replaced = 0
   for (const _ of range(11)) {
     const before = { frame: { nodes: 12, stamps: run.frame.stamps.slice() } }
     await step(run)
@@ -73,16 +74,19 @@ test('a taken entry shows its old and its new timestamp, which the sender’s ro
     expect(cellsWith(({ fill }) => fill === 'changed')).toEqual(
       changed.map((column) => ({ row: to, column })),
     )
-    expect(marks.filter(({ shape }) => shape === 'triangles')).toHaveLength(changed.length + 1)
-    for (const member of changed) {
+    const held = changed.filter((member) => stampOf(run, from, member) === stampOf(run, to, member))
+    expect(marks.filter(({ shape }) => shape === 'triangles')).toHaveLength(held.length + 1)
+    for (const member of changed)
       expect(textsAt(to, member)).toEqual([`${stampOf(before, to, member)}→`, stampOf(run, to, member)])
-      expect(textsAt(from, member)[0]).toBe(stampOf(run, to, member))
-    }
+    for (const member of range(12)) expect(textsAt(from, member)[0]).toBe(stampOf(run, from, member))
+    if (held.length < changed.length) expect(textsOf(marks).join(' ')).toMatch(/sent 0\.1\ss\sago/)
+    replaced += changed.length - held.length
     const dimmed = cellsWith(({ fill }) => fill === 'paper').map(({ row }) => row)
     expect(dimmed).toEqual(range(12).filter((node) => node !== from && node !== to))
     taken += changed.length
   }
   expect(taken).toBeGreaterThan(20)
+  expect(replaced).toBeGreaterThan(0)
 })
 
 test('a timeout lights its cells, which keep the dead node’s last timestamp', async () => {
