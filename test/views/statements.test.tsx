@@ -75,6 +75,16 @@ test('the last survivor retries its seeds while they are only stale', async () =
   expect((await after(run, run.player.step(12))).calls()).toMatchObject([{ from: 4, isSeedRetry: true }])
 })
 
+test('seed nodes are flagged once a partition has healed, and not while it lasts', async () => {
+  const run = await open('timestamps', { kind: 'partition', members: '0-1' })
+  const flaggedIn = ({ order, badges }) =>
+    order.filter((node) => badges(node).some(({ icon }) => icon === 'seed'))
+  const split = await after(run, run.player.step(24))
+  expect(split.retriesSeeds()).toBe(true)
+  expect(flaggedIn(split)).toEqual([])
+  expect(flaggedIn(await after(run, run.inject({ kind: 'heal' })))).toEqual([0, 1, 2, 3])
+})
+
 test('after a heal, the caption allows for the seed retries that are drawn', async () => {
   const run = await open('timestamps', kill(3))
   await run.player.step(17)

@@ -78,8 +78,8 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
       changes: () => NO_CHANGES,
     }),
   }
-  // Once the sides of a partition have removed each other, only these can join them again.
-  const bridges = topicSides ? retriedSeeds(run) : []
+  // Once the sides of a partition have removed each other, only these can join them again. Until it heals, they cannot.
+  const bridges = topicSides && parts.network.sides === null ? retriedSeeds(run) : []
   const seedBadge = { icon: 'seed', text: t.picture.seedNode } as const
   const { caller } = run.player.store.get()
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
