@@ -70,16 +70,16 @@ export function readCrashChart(runs: readonly Run[], goal: CrashGoal, node: numb
   return { bands, spanMs, endMs: Math.min(nowMs, spanMs) }
 }
 
-/** The axis of a live member's chart. It moves on two rounds at a time, and leaves room for the beliefs' names. */
-const RECENT_ROUNDS = { axis: 24, past: 18, step: 2 }
+/** The axis of a live member's chart. It moves on two rounds at a time. */
+const RECENT_ROUNDS = { axis: 18, step: 2 }
 
 /** Returns the last few rounds of what the others believe about a member; null if they are not in memory. */
 export function readRecentBeliefs(run: Run, node: number): CrashChart | null {
   const { trace, frame } = run
   const timeBase = runTimeBase(run)
-  const { axis, past, step } = RECENT_ROUNDS
+  const { axis, step } = RECENT_ROUNDS
   const endRound = step * Math.ceil(frame.tick / timeBase.ticksPerRound / step)
-  const fromTick = Math.max(0, endRound - past) * timeBase.ticksPerRound
+  const fromTick = Math.max(0, endRound - axis) * timeBase.ticksPerRound
   const history = beliefHistoryOf(trace, node, fromTick, frame.tick)
   if (history === null) return null
   const msAt = (tick: number): number => clockAt(tick, timeBase)

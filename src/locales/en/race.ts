@@ -144,7 +144,6 @@ export const enRace = ({ number, plural }: Format) => {
     chart: {
       beliefs: (node: number): string => `What the others believe about ${nodeName(node)}`,
       beliefNames: { alive: 'alive', suspect: 'suspect', dead: 'dead' },
-      all: (count: number): string => `of ${count}`,
       crash: 'crash',
       summary: (name: string | null, alive: number, suspect: number, dead: number): string =>
         `${name === null ? '' : `${name}: `}${alive} believe it is alive, ${suspect} suspect it, and ${dead} presume it dead`,

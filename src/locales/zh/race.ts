@@ -122,7 +122,6 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
   chart: {
     beliefs: (node) => `其他节点如何看待 ${nodeName(node)}`,
     beliefNames: { alive: '存活', suspect: '可疑', dead: '失效' },
-    all: (count) => `共 ${count}`,
     crash: '宕机',
     summary: (name, alive, suspect, dead) =>
       `${name === null ? '' : `${name}：`}${alive} 个认为它存活，${suspect} 个怀疑它，${dead} 个判定它失效`,

@@ -1,6 +1,6 @@
 /** The chart of what the other nodes have believed about a member. */
 import './crash-chart.css'
-import { area, curveStepAfter, greatest, sum } from 'd3'
+import { area, curveStepAfter, greatest, pairs, sum } from 'd3'
 import {
   type BeliefPoint,
   type CrashBand,
@@ -13,6 +13,7 @@ import type { NodeProps } from '../../model/use-run.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
+import type { Point } from '../../ui/draw/geometry.ts'
 import { fontScale, widthInEms } from '../../ui/draw/text-width.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -24,13 +25,16 @@ type Belief = (typeof BELIEFS)[number]
 
 const NAME_PX = 17
 const BAND_PX = 24
-/** A single run has room for a scale. */
-const SINGLE_BAND_PX = 72
+const SINGLE_BAND_PX = 66
+/** With the chart's top margin, this is room for a line of names above a single band. */
+const HEADROOM_PX = 6
 /** The chart's top margin and its axis. */
 const MARGINS_PX = 36
 const FONT_PX = 12
-/** Without a pointer, a name beside the band is taken for the name of the empty future. */
-const POINTER_PX = 8
+/** Where a name may stand, as shares of the band's height from its top, best first. */
+const NAME_LINES = [0.5, 0.3, 0.7, 0.1, 0.9]
+const SWATCH_PX = 9
+const GAP_PX = 4
 
 interface Props {
   readonly node: number
@@ -45,7 +49,7 @@ export function CrashChart({ node, data, names }: Props) {
   const { chart } = t.race
   const [ref, width] = useWidth<HTMLElement>()
   const zoom = fontScale()
-  const rowPx = (names ? NAME_PX + BAND_PX : SINGLE_BAND_PX) * zoom
+  const rowPx = (names ? NAME_PX + BAND_PX : HEADROOM_PX + SINGLE_BAND_PX) * zoom
   const fromMs = data?.fromMs ?? 0
   const heading = chart.beliefs(node)
   const summaries = (data?.bands ?? []).flatMap(({ beliefs }, row) => {
@@ -77,8 +81,8 @@ export function CrashChart({ node, data, names }: Props) {
                   {names[row]}
                 </text>
               )}
-              <g transform={`translate(0 ${names ? NAME_PX * zoom : 0})`}>
-                <Beliefs band={band} data={data} layout={layout} isSingle={!names} />
+              <g transform={`translate(0 ${(names ? NAME_PX : HEADROOM_PX) * zoom})`}>
+                <Beliefs band={band} data={data} layout={layout} runName={names?.[row]} />
               </g>
             </g>
           ))
@@ -99,17 +103,20 @@ interface BandProps {
   readonly band: CrashBand
   readonly data: CrashData
   readonly layout: ChartLayout
+  /** The run's name in a comparison. It stands above the band. */
+  readonly runName: string | undefined
 }
 
 function Beliefs({
   band: { beliefs, observers },
   data: { endMs },
   layout: { x, left, right },
-  isSingle,
-}: BandProps & { readonly isSingle: boolean }) {
+  runName,
+}: BandProps) {
   const { race, format } = useMessages()
   const { chart } = race
   const zoom = fontScale()
+  const isSingle = runName === undefined
   const height = (isSingle ? SINGLE_BAND_PX : BAND_PX) * zoom
   const last = beliefs.at(-1)
   if (last === undefined) return null
@@ -122,61 +129,79 @@ function Beliefs({
       (point) => y(point, index),
       (point) => y(point, index + 1),
     ).curve(curveStepAfter)
-  const baseline = height / 2 + 4 * zoom
+  const fontPx = FONT_PX * zoom
+  const widthOf = (text: string): number => widthInEms(text, true) * fontPx + GAP_PX * zoom
+  const placeInside = (belief: Belief, index: number): Point | undefined =>
+    NAME_LINES.flatMap((share) => {
+      const middle = share * height
+      const holdsLine = (point: BeliefPoint): boolean =>
+        y(point, index + 1) <= middle - fontPx / 2 && middle + fontPx / 2 <= y(point, index)
+      const [from = 0, to = 0] = longestStretch(points, holdsLine)?.map(x) ?? []
+      return to - from >= widthOf(chart.beliefNames[belief]) ? { x: (from + to) / 2, y: middle } : []
+    })[0]
+  const places = BELIEFS.map(placeInside)
+
+  // A current belief whose area is too small for its name is named above the band, with its colour.
+  const above = BELIEFS.filter(
+    (belief, index) => !places[index] && last[belief] > (isSingle ? 0 : observers / 2),
+  )
+  const keyWidth = (beliefs: readonly Belief[]): number =>
+    sum(beliefs, (belief) => (SWATCH_PX + 2 * GAP_PX) * zoom + widthOf(chart.beliefNames[belief]))
+  const keyEnd = Math.max(x(endMs), left + (runName ? widthOf(runName) : 0) + keyWidth(above))
   return (
     <>
       {BELIEFS.map((belief, index) => (
         <path key={belief} className={`layer ${belief}`} d={layerOf(index)(points) ?? ''} />
       ))}
       <rect className="frame" x={left} width={Math.max(0, right - left)} height={height} />
-      <text className="tick y" x={left - 4} y={isSingle ? 8 * zoom : baseline}>
-        {chart.all(observers)}
+      <text className="tick y" x={left - 4} y={8 * zoom}>
+        {format.number(observers)}
       </text>
-      {isSingle && (
-        <text className="tick y" x={left - 4} y={height}>
-          {format.number(0)}
-        </text>
-      )}
+      <text className="tick y" x={left - 4} y={height}>
+        {format.number(0)}
+      </text>
       {BELIEFS.map((belief, index) => {
-        const [from = 0, to = 0] = longestMajority(points, belief, observers)?.map(x) ?? []
-        const name = chart.beliefNames[belief]
-        const room = widthInEms(name, true) * FONT_PX * zoom + 4
-        if (to - from >= room)
-          return (
-            <text key={belief} className={`belief ${belief}`} x={(from + to) / 2} y={baseline}>
-              {name}
-            </text>
-          )
-        // The latest belief is too new to hold its name, which stands beside it until then.
-        // A single run has a line there for each belief.
-        const isLatest =
-          last[belief] > (isSingle ? 0 : observers / 2) && x(endMs) + room + POINTER_PX * zoom <= right
-        const line = isSingle ? (1 - index) * (height / 3) : 0
+        const place = places[index]
         return (
-          isLatest && (
-            <text key={belief} className="belief beside" x={x(endMs) + 2} y={baseline + line}>
-              {`‹ ${name}`}
+          place && (
+            <text key={belief} className={`belief ${belief}`} x={place.x} y={place.y + 4 * zoom}>
+              {chart.beliefNames[belief]}
             </text>
           )
         )
       })}
+      {keyEnd <= right &&
+        above.map((belief, at) => (
+          <g
+            key={belief}
+            transform={`translate(${keyEnd - keyWidth(above.slice(at)) + GAP_PX * zoom} ${-GAP_PX * zoom})`}
+          >
+            <rect
+              className={`layer ${belief}`}
+              y={-SWATCH_PX * zoom}
+              width={SWATCH_PX * zoom}
+              height={SWATCH_PX * zoom}
+            />
+            <text className="belief above" x={(SWATCH_PX + GAP_PX) * zoom}>
+              {chart.beliefNames[belief]}
+            </text>
+          </g>
+        ))}
     </>
   )
 }
 
-/** The longest stretch of time in which most observers held a belief. */
-function longestMajority(
+/** The longest stretch of time in which all points pass a test. */
+function longestStretch(
   points: readonly BeliefPoint[],
-  belief: Belief,
-  observers: number,
+  passes: (point: BeliefPoint) => boolean,
 ): readonly [fromMs: number, toMs: number] | undefined {
   const stretches: [number, number][] = []
-  points.slice(0, -1).forEach((point, index) => {
-    if (point[belief] <= observers / 2) return
-    const toMs = (points[index + 1] as BeliefPoint).ms
+  for (const [point, next] of pairs(points)) {
+    if (!passes(point)) continue
     const previous = stretches.at(-1)
-    if (previous?.[1] === point.ms) previous[1] = toMs
-    else stretches.push([point.ms, toMs])
-  })
+    if (previous?.[1] === point.ms) previous[1] = next.ms
+    else stretches.push([point.ms, next.ms])
+  }
   return greatest(stretches, ([fromMs, toMs]) => toMs - fromMs)
 }

@@ -7,6 +7,7 @@ import { hasBeliefChart, TopicSection } from '../../../src/app/playground/topic-
 import { simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
+import { readCrashChart, readRecentBeliefs } from '../../../src/model/crash-chart.ts'
 import { faultsInForce } from '../../../src/model/faults-in-force.ts'
 import { describeDetectionTime } from '../../../src/model/figures/detection.ts'
 import { standingsOf } from '../../../src/model/race/answer.ts'
@@ -627,8 +628,37 @@ test('a suspected member has the chart of beliefs, with a scale and no count of 
   expect(hasBeliefChart(run, en)).toBe(true)
   const markup = markupOf(<RunBeliefChart run={run} node={1} />, en)
   expect(markup).toContain('1 believe it is alive, 10 suspect it, and 0 presume it dead')
-  expect(markup).toMatch(/>of 11<.*>0</)
+  expect(markup).toMatch(/>11<.*>0</)
   expect(markup).not.toContain('mistakes')
+})
+
+test('a belief is named inside its area, or above the chart until it fits', async () => {
+  const run = openLocalRun(scenarioOf({ protocol: 'swim', nodes: 12, actions: [{ ...KILL, at: 200 }] }))
+  const places = new Set()
+  for (let tick = 200; tick <= 600; tick += 10) {
+    await drawAt(run, tick)
+    const markup = markupOf(<RunBeliefChart run={run} node={5} />, en)
+    const {
+      endMs,
+      spanMs,
+      bands: [{ beliefs }],
+    } = readCrashChart([run], 'detect', 5) ?? readRecentBeliefs(run, 5)
+    const [left, width] = markup
+      .match(/class="frame" x="([\d.]+)" width="([\d.]+)"/)
+      .slice(1)
+      .map(Number)
+    const names = [...markup.matchAll(/class="belief (\w+)" x="([\d.]+)"[^>]*>(\w+)</g)]
+    for (const belief of ['alive', 'suspect', 'dead'])
+      if (beliefs.at(-1)[belief] > 0) expect(names.map(([, , , name]) => name)).toContain(belief)
+    for (const [, place, x, name] of names) {
+      places.add(`${name} ${place === 'above' ? 'above' : 'inside'}`)
+      if (place !== 'above')
+        expect(Number(x), 'not in the future').toBeLessThan(left + (width * endMs) / spanMs)
+    }
+  }
+  expect([...places]).toEqual(
+    expect.arrayContaining(['suspect above', 'suspect inside', 'dead above', 'dead inside']),
+  )
 })
 
 test.each(CASES.filter(([, kind]) => kind !== 'seed'))(
