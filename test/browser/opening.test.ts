@@ -79,7 +79,7 @@ for (const viewport of [
     await expect(guide).toContainText('a false positive')
     await expect(page.locator('.stop-following')).toBeHidden()
     await guide.getByRole('button', { name: 'Show me one' }).click()
-    await expect(guide).toContainText('presumes it dead')
+    await expect(guide).toContainText(/^We went back in time\..*presumes it dead/)
     const [member, observer] = (await guide.innerText()).match(/n\d+/g) ?? []
     const caption = page.locator('.stage-caption')
     await expect(caption).toContainText(

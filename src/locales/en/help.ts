@@ -56,6 +56,8 @@ export interface GuideFacts {
   readonly observer: number
   /** The member that Show me one will be about. */
   readonly accused: number
+  /** Whether the run stands before the moment at which the false positives were counted. */
+  readonly hasGoneBack: boolean
   readonly timeout: string
   /** How long all nodes took to detect the kill; null until they have. */
   readonly detectionTime: string | null
@@ -100,8 +102,8 @@ export const enGuide = {
       accused === node
         ? `The past was run again. ${nodeName(node)} was running, but was presumed dead: a false positive.`
         : `${nodeName(node)}’s chart has no mistake. But ${nodeName(accused)} was presumed dead while running: a false positive.`,
-    accused: ({ node, observer, timeout }: GuideFacts): string =>
-      `${nodeName(node)} is running, but ${nodeName(observer)}’s latest timestamp for it is over ${timeout} old. So ${nodeName(observer)} presumes it dead.`,
+    accused: ({ node, observer, timeout, hasGoneBack }: GuideFacts): string =>
+      `${hasGoneBack ? 'We went back in time. ' : ''}${nodeName(node)} is running, but ${nodeName(observer)}’s timestamp for it is over ${timeout} old, so ${nodeName(observer)} presumes it dead.`,
     recovered: ({ node, observer }: GuideFacts): string =>
       `${nodeName(node)}’s timestamp was only late, and ${nodeName(observer)} takes ${nodeName(node)} back. What if ${nodeName(observer)} had waited?`,
     lengthen: ({ timeout }: GuideFacts): string =>

@@ -80,8 +80,8 @@ export const zhGuide: typeof enGuide = {
       accused === node
         ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被判定失效，这叫作误报。`
         : `${nodeName(node)} 的图中没有误报。但 ${nodeName(accused)} 运行正常，却曾被判定失效，这叫作误报。`,
-    accused: ({ node, observer, timeout }) =>
-      `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是判定它失效。`,
+    accused: ({ node, observer, timeout, hasGoneBack }) =>
+      `${hasGoneBack ? '已回到过去。' : ''}${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是判定它失效。`,
     recovered: ({ node, observer }) =>
       `${nodeName(node)} 的时间戳只是迟到了，${nodeName(observer)} 重新认为它存活。如果 ${nodeName(observer)} 多等一会儿呢？`,
     lengthen: ({ timeout }) => `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,

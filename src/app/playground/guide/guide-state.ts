@@ -14,7 +14,7 @@ export interface GuideState {
   readonly isSuggesting: boolean
   /** The timeout under which the user has watched a false positive. */
   readonly tooShortMs: number | null
-  /** The position at which the guide last reported false positives; 0 if it has not. */
+  /** The furthest position at which the guide has reported false positives; 0 if it has not. */
   readonly countedTick: number
   /** False positives come and go, but the conclusion stays. */
   readonly hasConcluded: boolean

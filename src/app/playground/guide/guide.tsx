@@ -77,8 +77,8 @@ export function Guide({ run: handle }: RunProps) {
   const timeoutMs = Number(params.tFailMs)
   const tooShortMs = useStore(page.guide, (state) => state.tooShortMs)
   const hasConcluded = useStore(page.guide, (state) => state.hasConcluded)
-  const hasShortened = useStore(page.guide, (state) => state.countedTick > 0)
-  const now = useGuideStep(run, guideStepOf(run, tooShortMs, hasShortened))
+  const countedTick = useStore(page.guide, (state) => state.countedTick)
+  const now = useGuideStep(run, guideStepOf(run, tooShortMs, countedTick > 0))
   const verdict = now?.verdict
   useEffect(() => {
     if (verdict) page.guide.set({ tooShortMs: timeoutMs })
@@ -137,10 +137,11 @@ export function Guide({ run: handle }: RunProps) {
   }, [run, isAboutTimeout])
   // A followed update would hide the false positives. Its member stays the focus.
   useEffect(() => {
-    if (step !== 'mistaken') return
-    run.viewState.dispatch({ type: 'follow', update: null })
-    page.guide.set({ countedTick: run.frame.tick })
-  }, [page, run, step])
+    if (step === 'mistaken') run.viewState.dispatch({ type: 'follow', update: null })
+  }, [run, step])
+  useEffect(() => {
+    if (step === 'mistaken' && cursorTick > countedTick) page.guide.set({ countedTick: cursorTick })
+  }, [page, step, cursorTick, countedTick])
   if (step === null) return <Suggestion run={run} />
   const detection = step === 'price' ? latestDetection(run) : null
   const example = step === 'mistaken' ? pickFalsePositive(run, t) : null
@@ -148,6 +149,7 @@ export function Guide({ run: handle }: RunProps) {
     node: detection?.node ?? node,
     accused: example?.member ?? node,
     observer: verdict?.observer ?? 0,
+    hasGoneBack: cursorTick < countedTick,
     timeout: format.exactSeconds(timeoutMs),
     detectionTime: detection?.ms ? format.precisely(detection.ms) : null,
   }
