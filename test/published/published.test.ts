@@ -46,6 +46,7 @@ const CHANGED: ReadonlyMap<number, string> = new Map(
     'chitchat gossips to a seed, in three messages': [108, 173, 195],
     'an incarnation has 32 bits': [136, 138],
     'a silence is measured by the monotonic clock': [103, 110, 123, 145, 154, 161, 165, 175, 184],
+    'the central monitor expects calls from the initial members': [100, 124, 189],
   }).flatMap(([rule, numbers]) => numbers.map((number) => [number, rule])),
 )
 

@@ -8,10 +8,13 @@ import { happeningsOf } from '../../../src/session/steps/happenings.ts'
 import { DEAD, SUSPECT } from '../../../src/sim/core/members/belief.ts'
 import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
 import { contains, encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
+import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
+import { isLabel } from '../../../src/ui/draw/shape.ts'
 import { sampleBubble } from '../../../src/views/graph/bubble-shapes.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
 import { crossBoxes, newsArrows, pathBoxes } from '../../../src/views/graph/layers/news.ts'
 import { nodeShapes } from '../../../src/views/graph/layers/nodes.ts'
+import { nameTags } from '../../../src/views/graph/layers/outlines.ts'
 import { sharedShades } from '../../../src/views/graph/layers/shared-bubbles.ts'
 import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
 import { publishMarks } from '../../../src/views/graph/marks.ts'
@@ -38,7 +41,8 @@ async function openAt(tick, raw = {}) {
 
 function placed({ input }) {
   const arrows = newsArrows(input)
-  const all = bubblesOf(input, [...crossBoxes(input, arrows), ...pathBoxes(input, arrows)])
+  const names = nameTags(input).filter(isLabel).map(boxOfLabel)
+  const all = bubblesOf(input, [...names, ...crossBoxes(input, arrows), ...pathBoxes(input, arrows)])
   return {
     shared: all.filter(({ node }) => node === null).map(({ box }) => box),
     own: all.filter(({ node }) => node !== null),
