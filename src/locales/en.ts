@@ -43,10 +43,8 @@ import { enShell, enTime } from './en/shell.ts'
 import { enSpaceTime } from './en/space-time.ts'
 import { enSpread } from './en/spread.ts'
 import { enSteps } from './en/steps.ts'
-import { enStory } from './en/story.ts'
 import { enSuggestions } from './en/suggestions.ts'
 import { enTables } from './en/tables.ts'
-import { enTimeout } from './en/timeout.ts'
 import { enViewNames, enViews } from './en/views.ts'
 import { enWhy } from './en/why.ts'
 import { enWorkings } from './en/workings.ts'
@@ -110,7 +108,6 @@ export const en = {
   choices: enChoices,
   protocols: enProtocols,
   ...enMeasure(format),
-  ...enTimeout(format),
   ...enLogFindings(format),
   spaceTime: enSpaceTime(format),
   logs: enLogs(format),
@@ -125,7 +122,6 @@ export const en = {
   codeView: enCodeView(format),
   codeWarning: enCodeWarning(format),
   lab: enLab,
-  story: enStory(format),
   ownText: enScriptTests(format),
 }
 

@@ -46,10 +46,8 @@ import { zhShell, zhTime } from './zh/shell.ts'
 import { zhSpaceTime } from './zh/space-time.ts'
 import { zhSpread } from './zh/spread.ts'
 import { zhSteps } from './zh/steps.ts'
-import { zhStory } from './zh/story.ts'
 import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
-import { zhTimeout } from './zh/timeout.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
 import { zhWhy } from './zh/why.ts'
 import { zhWorkings } from './zh/workings.ts'
@@ -109,7 +107,6 @@ export const zh: Messages = {
   choices: zhChoices,
   protocols: zhProtocols,
   ...zhMeasure(format),
-  ...zhTimeout(format),
   ...zhLogFindings(format),
   spaceTime: zhSpaceTime(format),
   logs: zhLogs(format),
@@ -124,6 +121,5 @@ export const zh: Messages = {
   codeView: zhCodeView(format),
   codeWarning: zhCodeWarning(format),
   lab: zhLab,
-  story: zhStory(format),
   ownText: zhScriptTests(format),
 }

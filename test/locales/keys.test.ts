@@ -8,6 +8,8 @@ import { findingsIn } from '../../src/locales/findings.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { ORIGINAL_TEXTS } from '../../src/locales/original.ts'
+import { storyIn } from '../../src/locales/story.ts'
+import { withTimeoutText } from '../../src/locales/timeout.ts'
 
 const isTable = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -20,11 +22,12 @@ const keysOf = (messages: object, prefix = ''): string[] =>
 
 /** Includes the text that loads with its feature. */
 const allMessages = async (language) => ({
-  ...(await loadMessages(language)),
+  ...withTimeoutText(await loadMessages(language)),
   lazy: {
     challenges: CHALLENGE_TEXTS[language],
     findings: findingsIn(await loadMessages(language)),
     experiments: experimentsIn(await loadMessages(language)),
+    story: storyIn(await loadMessages(language)),
     reference: CODE_REFERENCE[language],
     original: ORIGINAL_TEXTS[language],
   },

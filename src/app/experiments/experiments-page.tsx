@@ -4,6 +4,7 @@ import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan
 import { attempt, rootField } from '../../formats/field.ts'
 import { readWrittenPlan } from '../../formats/plan.ts'
 import { experimentsIn } from '../../locales/experiments.ts'
+import { withTimeoutText } from '../../locales/timeout.ts'
 import { useLiveValue, useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { inflate } from '../../session/share/deflate.ts'
@@ -79,7 +80,7 @@ interface QuestionListProps {
 }
 
 function QuestionList({ latest, error }: QuestionListProps) {
-  const t = useMessages()
+  const t = withTimeoutText(useMessages())
   const { pages, measure, timeout, logs, errors } = t
   const experiments = experimentsIn(t)
   const isListed = latest !== null && findReadyMadeQuestion(latest.text, QUESTIONS) !== undefined
@@ -134,7 +135,7 @@ interface ExperimentProps extends RunProps {
 function Experiment({ run, form, linked, question, progress }: ExperimentProps) {
   const page = usePage()
   const measurement = measurementOf(page)
-  const t = useMessages()
+  const t = withTimeoutText(useMessages())
   const { errors, measure, timeout } = t
   const experiments = experimentsIn(t)
   const { registry } = run
@@ -204,7 +205,7 @@ function Experiment({ run, form, linked, question, progress }: ExperimentProps) 
 
 /** The advice on timeouts, above the two forms that ask for it. */
 function TimeoutAdvice({ progress, cluster, start }: PlanFormProps & Pick<ExperimentProps, 'progress'>) {
-  const { measure, timeout } = useMessages()
+  const { measure, timeout } = withTimeoutText(useMessages())
   const { registry } = cluster
   const question = useStore(usePage().forms, (state) => state.question)
   const measured = progress?.plan ?? null

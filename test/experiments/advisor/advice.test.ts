@@ -18,6 +18,7 @@ import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { describeAdvice } from '../../../src/interop/config/describe.ts'
 import { readConfig } from '../../../src/interop/config/read.ts'
 import { en } from '../../../src/locales/en.ts'
+import { withTimeoutText } from '../../../src/locales/timeout.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
@@ -52,7 +53,7 @@ function answerFor(
   })
   const advice = advise(plan, found, registry)
   if (advice === null) throw new Error('there is no advice')
-  const answer = describeAdvice(advice, registry, en)
+  const answer = describeAdvice(advice, registry, withTimeoutText(en))
   return { ...advice, ...answer, sentence: answer.sentence.replaceAll('\u00a0', ' ') }
 }
 
@@ -119,7 +120,7 @@ test('the answer names the settings that have been varied, and the others', () =
   expect(answer.notes).toContain(
     'The runs varied probe_interval, probe_timeout, and suspicion_mult. They did not try other values of retransmit_mult, gossip_interval, and gossip_nodes.',
   )
-  expect(describeAdvice(answer, registry, zh).notes.join()).toMatch(
+  expect(describeAdvice(answer, registry, withTimeoutText(zh)).notes.join()).toMatch(
     /尝试了 probe_interval.*未尝试调整 retransmit_mult/,
   )
   const redis = { system: SYSTEMS.find(({ id }) => id === 'redis') }
@@ -178,7 +179,8 @@ test('a changed setting that is given twice is pointed out, with the string that
     [20, 0],
   ])
   expect(
-    describeAdvice(advice, registry, en, readConfig(`server:\n${file}client:\n${file}`)).placement,
+    describeAdvice(advice, registry, withTimeoutText(en), readConfig(`server:\n${file}client:\n${file}`))
+      .placement,
   ).toEqual([
     'Set suspicion_mult inside client.extraConfig, and keep the rest of its contents. Every node needs the change.',
     'suspicion_mult is set on lines 3 and 6. Change each one that applies to this cluster.',
@@ -317,7 +319,7 @@ test.each([55_000, 60_000, 130_000])(
 
 test('advice for Loki without its text says where a chart takes the change', () => {
   const loki = { system: SYSTEMS.find(({ id }) => id === 'loki'), nodes: 6 }
-  expect(answerFor(loki, 10, LUCKY_RUNS).placement).toEqual([en.timeout.inLokiChart])
+  expect(answerFor(loki, 10, LUCKY_RUNS).placement).toEqual([withTimeoutText(en).timeout.inLokiChart])
   expect(answerFor(loki, 10, [[29, 0]]).placement).toEqual([])
 })
 
@@ -372,7 +374,7 @@ test('a run that misses the failure is counted, and the others give the detectio
     return toBlockResult(plan, { cell, block: 0 }, outcomes)
   })
   const advice = advise(plan, found, registry)
-  const { labels, columns } = describeAdvice(advice, registry, en)
+  const { labels, columns } = describeAdvice(advice, registry, withTimeoutText(en))
   expect(labels[1]).toBe('Runs in which a node missed it')
   expect(columns.map(({ figures }) => [figures[0][0], figures[1][0]])).toEqual([
     ['8.0\u00a0s', '1 of 20'],
@@ -458,8 +460,8 @@ test('a faster timeout is recommended down to the default, but not below it', ()
   // More runs would not change this answer, so it does not ask for them.
   const kept = answerFor({ pauseMs: 0 }, 10, cells)
   expect(kept).toMatchObject({ verdict: 'no-false-positives', recommended: { cell: 0 } })
-  expect(kept.notes).toContain(en.timeout.notes.belowDefault('suspicion_mult = 3'))
-  expect(kept.labels).not.toContain(en.timeout.figures.paused)
+  expect(kept.notes).toContain(withTimeoutText(en).timeout.notes.belowDefault('suspicion_mult = 3'))
+  expect(kept.labels).not.toContain(withTimeoutText(en).timeout.figures.paused)
   expect(answerFor({ pauseMs: 0 }, 10, cells.slice(0, 3)).verdict).toBe('no-false-positives')
 })
 

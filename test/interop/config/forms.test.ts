@@ -4,6 +4,7 @@ import { describePlacement } from '../../../src/interop/config/describe.ts'
 import { readConfig, settingsOf } from '../../../src/interop/config/read.ts'
 import { writeConfig } from '../../../src/interop/config/write.ts'
 import { en } from '../../../src/locales/en.ts'
+import { withTimeoutText } from '../../../src/locales/timeout.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const CHANGES = {
@@ -23,7 +24,10 @@ function applyChange(input: string, chosenId?: string) {
   const current = { ...defaults, ...settingsOf(config, system) }
   const next = { ...current, ...CHANGES[system.id] }
   const blocks = writeConfig(system, next, current, defaults, config)
-  return { blocks, placement: describePlacement(blocks, changedSettings(system, current, next), found, en) }
+  return {
+    blocks,
+    placement: describePlacement(blocks, changedSettings(system, current, next), found, withTimeoutText(en)),
+  }
 }
 
 /** The blocks, each followed by its list or string. */

@@ -2,7 +2,7 @@
 import { useMemo } from 'react'
 import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../../experiments/sweep/measure.ts'
 import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
-import type { Messages } from '../../../locales/index.ts'
+import { type TimeoutMessages, withTimeoutText } from '../../../locales/timeout.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { logAxisFromZero } from '../../../ui/chart/layout.ts'
@@ -25,7 +25,11 @@ import {
 } from './cluster-timeout.ts'
 
 /** States where the measured cluster may differ from the playground's: its size and its T_cleanup. */
-function describeLimits({ cells, across }: SweepPlan, { maximumNodes }: Registry, t: Messages): string {
+function describeLimits(
+  { cells, across }: SweepPlan,
+  { maximumNodes }: Registry,
+  t: TimeoutMessages,
+): string {
   const { own } = t.timeout
   const longest = Math.max(...across.values.map(Number))
   const notes: string[] = []
@@ -36,7 +40,7 @@ function describeLimits({ cells, across }: SweepPlan, { maximumNodes }: Registry
 }
 
 export function ClusterTimeoutForm({ cluster, start }: PlanFormProps) {
-  const t = useMessages()
+  const t = withTimeoutText(useMessages())
   const { own } = t.timeout
   const raw = useMemo(() => clusterTimeoutPlan(cluster), [cluster])
   const plan = useMemo(() => readPlan(raw, cluster.registry), [raw, cluster])
@@ -64,7 +68,7 @@ const LABELLED_WIDTH_PX = 600
 
 export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
   const page = usePage()
-  const t = useMessages()
+  const t = withTimeoutText(useMessages())
   const { measure, format } = t
   const { own } = t.timeout
   const { plan, found, state } = progress

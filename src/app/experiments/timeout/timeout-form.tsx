@@ -13,6 +13,7 @@ import { planText, readPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
 import { type Config, NO_CONFIG, needsNaming, productName, settingsOf } from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
+import { withTimeoutText } from '../../../locales/timeout.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -28,7 +29,7 @@ const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
 /** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
 export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
   const page = usePage()
-  const messages = useMessages()
+  const messages = withTimeoutText(useMessages())
   const { measure, timeout } = messages
   const id = useId()
   const question = useStore(page.forms, (typed) => typed.question) ?? DEFAULT_QUESTION
@@ -153,7 +154,7 @@ interface CurrentSettingsProps {
 
 /** Lists the system's settings, each with its value and where that comes from. */
 function CurrentSettings({ question: { system, settings }, config, registry }: CurrentSettingsProps) {
-  const { timeout, format } = useMessages()
+  const { timeout, format } = withTimeoutText(useMessages())
   const defaults = defaultSettings(system, registry)
   const found = config.systems.find((one) => one.system === system)?.found
   const others = config.systems.filter((one) => one.system !== system).map((one) => one.system.name)

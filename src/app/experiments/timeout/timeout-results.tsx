@@ -9,6 +9,7 @@ import {
   figureLabels,
 } from '../../../interop/config/describe.ts'
 import { productName } from '../../../interop/config/read.ts'
+import { withTimeoutText } from '../../../locales/timeout.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { logAxisFromZero } from '../../../ui/chart/layout.ts'
@@ -29,7 +30,7 @@ import './timeout.css'
 /** Shows the advice from the runs so far, and below it every setting that was tried. */
 export function TimeoutResults({ progress, registry }: ResultsProps) {
   const page = usePage()
-  const { timeout } = useMessages()
+  const { timeout } = withTimeoutText(useMessages())
   const { plan, found, state } = progress
   const [ref, width] = useWidth<HTMLDivElement>()
   const advice = useMemo(() => advise(plan, found, registry), [plan, found, registry])
@@ -76,7 +77,7 @@ interface RecommendationProps {
 function Recommendation({ advice, isDone, canExtend, registry, children }: RecommendationProps) {
   const page = usePage()
   const measurement = measurementOf(page)
-  const messages = useMessages()
+  const messages = withTimeoutText(useMessages())
   const { timeout } = messages
   const { question, current, alternative, recommended, moreTrials } = advice
   const config = useStore(page.forms, ({ pasted }) => pasted?.config)
@@ -155,7 +156,7 @@ const MARGIN_FACTOR = 1.25
 
 /** Plots detection time against false positives, with one marker per candidate. The tables have the intervals. */
 function TimeoutChart({ advice, width, open }: ChartProps) {
-  const messages = useMessages()
+  const messages = withTimeoutText(useMessages())
   const { timeout, format } = messages
   const { current, recommended } = advice
   const results = advice.results.flatMap((one) => (one.detectionMs ? [{ one, x: one.detectionMs.mean }] : []))
@@ -216,7 +217,7 @@ interface ConfigurationProps {
 }
 
 function Configuration({ label, text, isDone }: ConfigurationProps) {
-  const { timeout } = useMessages()
+  const { timeout } = withTimeoutText(useMessages())
   return (
     <section className="timeout-block" aria-label={label}>
       <h3>{label}</h3>
@@ -231,7 +232,7 @@ function Configuration({ label, text, isDone }: ConfigurationProps) {
 }
 
 function AllSettings({ advice }: { readonly advice: Advice }) {
-  const messages = useMessages()
+  const messages = withTimeoutText(useMessages())
   const { timeout } = messages
   const labels = figureLabels(advice, messages)
   return (
