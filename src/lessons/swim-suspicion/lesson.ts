@@ -54,6 +54,11 @@ function hasRefuted({ trace }: ScenarioTrace, position: number): boolean {
   return (stamps[SILENT * nodes + SILENT] ?? 0) > 0
 }
 
+/** A member that was declared dead first raises its incarnation number too, but only to rejoin. */
+function hasRefutedInTime(played: ScenarioTrace, tick: number): boolean {
+  return hasRefuted(played, Math.min(tick, tickAfterEvent(played, 'declared', SILENT) ?? tick))
+}
+
 const BY_REFUTING = 1
 
 export const lesson: Lesson = {
@@ -108,7 +113,7 @@ export const lesson: Lesson = {
       end: (played) => tickAfterConvergence(played, RESUME_TICK),
       pauses: (played) => [firstStep(played, RESUME_TICK, ({ after }) => hasRefuted(played, after), SILENT)],
       // With some seeds it is never suspected, or is declared dead. No choice fits then.
-      answer: (played, tick) => (hasRefuted(played, tick) ? [BY_REFUTING] : []),
+      answer: (played, tick) => (hasRefutedInTime(played, tick) ? [BY_REFUTING] : []),
       figures: () => ({}),
       claim: { minPercent: 95, holds: ([how]) => how === BY_REFUTING },
     },
