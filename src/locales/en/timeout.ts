@@ -42,7 +42,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       noneSafe: (name: string, value: string, count: string, rounds: number): string =>
         `No value tried is safe: even with ${name} at ${value}, false positives average ${count} in ${number(rounds)} rounds.`,
       noHelp: (value: string, count: string): string =>
-        `A longer timeout does not help here: at just ${value}, they average ${count}.`,
+        `These runs show no clear gain from a longer timeout: at just ${value}, they average ${count}.`,
       detects: (time: string): string => `All nodes then detect a failure in about ${time}.`,
       missed: (count: number, runs: number): string =>
         `In ${number(count)} of ${number(runs)} runs, the failure was not detected by all.`,

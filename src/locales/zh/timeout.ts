@@ -17,7 +17,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       allSafe: '在此网络上各个值都没有误报，请再用更高的丢包率试试。',
       noneSafe: (name, value, count, rounds) =>
         `试过的值都不安全：即使${name}为 ${value}，${number(rounds)} 轮内平均仍有 ${count} 次误报。`,
-      noHelp: (value, count) => `在这里延长超时没有帮助：只设为 ${value} 时，平均误报为 ${count} 次。`,
+      noHelp: (value, count) =>
+        `这些运行看不出延长超时有明显好处：只设为 ${value} 时，平均误报为 ${count} 次。`,
       detects: (time) => `此时全体检测到故障约需 ${time}。`,
       missed: (count, runs) => `${number(runs)} 次运行中有 ${number(count)} 次未能全体检测到故障。`,
       nodeLimit: (nodes) =>

@@ -158,12 +158,12 @@ test.each([
     return toBlockResult(plan, { cell, block: 0 }, runs)
   })
   expect(weighTimeouts(plan, found).best.value).toBe(value)
-  expect(textOf({ plan, found }, { View: ClusterTimeoutResults }).includes('does not help')).toBe(isPlateau)
+  expect(textOf({ plan, found }, { View: ClusterTimeoutResults }).includes('no clear gain')).toBe(isPlateau)
 })
 
-slowTest('a longer timeout does not help SWIM at 20% loss', () => {
+slowTest('a longer timeout is no clear gain for SWIM at 20% loss', () => {
   expect(textOf(sweep(swimPlan()), { View: ClusterTimeoutResults })).toMatch(
-    /A longer timeout does not help here: at just 2 .* detect a failure in about 1\.3 s/,
+    /These runs show no clear gain from a longer timeout: at just 2 .* detect a failure in about 1\.4 s/,
   )
 })
 
