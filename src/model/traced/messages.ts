@@ -117,7 +117,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
  * Returns the fraction of its path at which to draw a message. One sent to a node that is down travels all
  * the way, and one that the network drops stops halfway.
  */
-export function shownProgress(flight: InFlightMessage, shownTick: number): number {
+function shownProgress(flight: InFlightMessage, shownTick: number): number {
   const { loss } = flight
   const reach = loss === null || loss.reason === GONE ? 1 : LOST_AT
   return loss !== null && loss.tick < shownTick ? reach : reach * messageProgress(flight, shownTick)

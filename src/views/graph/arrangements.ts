@@ -6,7 +6,7 @@ import type { LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 
 /** Whether there is a tree of who told whom about a suspicion. A smaller cluster shows those arrows in place. */
-export function hasSuspicionTree({ lists, size, spread }: Cluster): boolean {
+function hasSuspicionTree({ lists, size, spread }: Cluster): boolean {
   return lists?.namesInformants === true && size > MAX_FULLY_LINKED && !spread
 }
 

@@ -77,9 +77,9 @@ slowTest('a mean that one burst makes says so', () => {
   const across = { name: 'loss', values: [0.5, 1, 2] }
   const text = textOf(sweep({ measure: 'calm', scenario, across, trials: 20 }))
   expect(text).toContain(
-    '12.8 (Loss 2 %). It happened in none of 20 runs (Loss 0.5 %), none of 20 runs (Loss 1 %), and 1 of 20 runs (Loss 2 %).',
+    '0.15 (Loss 2 %). It happened in none of 20 runs (Loss 0.5 %), none of 20 runs (Loss 1 %), and 1 of 20 runs (Loss 2 %).',
   )
-  expect(text).toMatch(/In numbers.*12\.8 \(.*\) · in 1 of 20 runs/)
+  expect(text).toMatch(/In numbers.*0\.15 \(.*\) · in 1 of 20 runs/)
 })
 
 test('the theory of push is shown only with a timeout that keeps members alive', () => {

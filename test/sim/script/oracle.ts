@@ -174,6 +174,7 @@ export function watchCall(
     self: env.self,
     nodes: env.nodes,
     seeds: [...env.seeds],
+    lateJoiners: [...env.absent],
     ABSENT: -Infinity,
     now: () => env.clockMs,
     elapsed: () => env.monotonicMs,

@@ -418,7 +418,7 @@ slowTest('the legend lists what is on the screen', async () => {
   expect(await shown({ nodes: 5 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
   expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link'])
   const killed = { nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }
-  expect(await shown(killed, 290)).toEqual(['told stamp', 'link', 'down', 'stale'])
+  expect(await shown(killed, 290)).toEqual(['told stamp', 'link', 'down', 'stale', 'explained'])
   const redis = await shown({ nodes: 5, protocol: 'redis', params: {} }, 301)
   expect(redis.filter((name) => name.startsWith('message'))).toEqual(['message ping'])
 })
