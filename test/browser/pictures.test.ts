@@ -12,7 +12,7 @@ test.use({ viewport: LAPTOP })
 
 /** Words that only this view's drawing has, and words of its legend without their spaces. */
 const PICTURES: Record<string, { drawing: string | null; legend: RegExp }> = {
-  graph: { drawing: null, legend: /whocalledwhom|whopassedthenewstowhom/ },
+  graph: { drawing: null, legend: /link:knowstheother/ },
   matrix: { drawing: 'list of', legend: /alive(stale|down)/ },
   'space-time': { drawing: 'Lines:', legend: /Purplearrows/ },
 }
@@ -40,7 +40,8 @@ async function savePicture(page: Page): Promise<{ words: string; drawings: strin
 async function expectPictureOf(page: Page, view: string, runs: number): Promise<void> {
   const { words, drawings } = await savePicture(page)
   expect(drawings).toHaveLength(runs)
-  expect(words).not.toContain('thenodeinthechart')
+  expect(words).not.toContain('thenodeinthepanel')
+  expect(words).not.toContain('thesentencewiththisnumber')
   expect(new Set(drawings).size, 'each run has its own drawing').toBe(runs)
   for (const [name, { drawing, legend }] of Object.entries(PICTURES)) {
     expect(legend.test(words), `the legend of ${name}`).toBe(name === view)
