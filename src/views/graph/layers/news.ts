@@ -204,6 +204,9 @@ const LABEL_SIZE = 11.5
 const LABEL_STYLE = { opacity: 0.9, lineHeight: 14, padding: { x: 3, y: 0 } }
 const AROUND = range(8).map((eighths) => turned({ x: 1, y: 0 }, eighths / 8))
 
+/** How far from a path its label may move, in pixels, if the middle of no arrow has room. */
+const FURTHER_REACHES = [6, 18, 30]
+
 /** Writes a label at one of the arrows `alike`, where it covers no obstacle and the least of the other arrows. */
 function labelShapes(
   input: SceneInput,
@@ -219,10 +222,10 @@ function labelShapes(
   const lineInk = first.style.ink === UPDATE_INKS.suspect ? 'ink' : first.style.ink
   const line = { text, size: LABEL_SIZE, ink: isCross ? 'alarmText' : lineInk } as const
   const tag = textTag(line, Math.sqrt(viewport.textScale), LABEL_STYLE)
+  const around = (point: Point, reach: number) =>
+    AROUND.map((side) => ({ ...listBox(point, side, tag, reach, Math.SQRT2), own: undefined }))
   const places = alike.flatMap((arrow) => {
     const { route } = arrow
-    const around = (point: Point, reach: number) =>
-      AROUND.map((side) => ({ ...listBox(point, side, tag, reach, Math.SQRT2), own: undefined }))
     if (isCross) return around(route[2], 0.7 * arrowSize(input) + 1)
     const isLongEnough = distance(route[0], route[2]) > 1.3 * tag.width
     const along = SHARES.map((share) => ({ ...boxAround(pointOn(route, share), tag), own: arrow }))
@@ -233,7 +236,13 @@ function labelShapes(
     const box = boxAround(centreOf(place), { width: place.width + 4, height: place.height + 4 })
     return points.filter(({ at, arrow }) => contains(box, at) && arrow !== place.own).length
   }
-  const free = places.filter((place) => firstClear([place], obstacles, viewport.room))
+  const isFree = (place: Box): boolean => Boolean(firstClear([place], obstacles, viewport.room))
+  const free = places.filter(isFree)
+  for (const reach of isCross ? [] : FURTHER_REACHES) {
+    if (free.length > 0) break
+    const further = cross(alike, SHARES, ({ route }, share) => around(pointOn(route, share), reach))
+    free.push(...further.flat().filter(isFree))
+  }
   // This runs on every frame of a drag, so a place that hides nothing ends the search.
   const box = free.find((place) => hiddenBy(place) === 0) ?? least(free, hiddenBy)
   return box ? tag.at(box) : []
