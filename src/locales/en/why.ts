@@ -22,6 +22,7 @@ export const enWhy = ({ list, number }: Format) => {
       suspects: (node: number, member: number) => `Why ${n(node)} suspects ${n(member)}`,
       dead: (node: number, member: number) => `Why ${n(node)} presumes ${n(member)} dead`,
       wronglyDead: (node: number, member: number) => `Why ${n(node)} wrongly presumes ${n(member)} dead`,
+      gone: (node: number, member: number) => `Why ${n(node)} no longer lists ${n(member)} as alive`,
       unknown: (node: number, member: number) => `Why ${n(node)} does not list ${n(member)}`,
     },
     wrote: (member: number, stamp: string, to: number) =>
@@ -62,19 +63,20 @@ export const enWhy = ({ list, number }: Format) => {
     end: (clause: string) => `${clause}.`,
     so: (clause: string, node: number, member: number, isSuspicion: boolean) =>
       `${clause}, so ${decides(node, member, isSuspicion)}.`,
+    soGone: (clause: string, node: number, member: number) =>
+      `${clause}, so ${n(node)} stopped listing ${n(member)} as alive.`,
     pinged: {
       ping: (node: number, member: number) => `${n(node)} pinged ${n(member)}, but the ping was lost.`,
       ack: (node: number, member: number) => `${n(node)} pinged ${n(member)}, but the reply was lost.`,
-      unanswered: (node: number, member: number) =>
-        `${n(node)} pinged ${n(member)}, and got no reply in time.`,
+      unanswered: (node: number, member: number) => `${n(node)} pinged ${n(member)}.`,
     },
     probeFailed: {
       helped: (helper: number, others: number) =>
         others === 0
-          ? `Asking ${n(helper)} to try failed too`
-          : `Asking ${n(helper)} and ${number(others)} more to try failed too`,
+          ? `No reply came in time, even through ${n(helper)}`
+          : `No reply came in time, even through ${n(helper)} and ${number(others)} more`,
       paused: (node: number) => `${n(node)} was paused until the probe had run out`,
-      unanswered: 'The probe ran out',
+      unanswered: 'No reply came in time',
     },
     reasons: {
       tooOld: (timeout: string) => `Nothing newer had come, and the timestamp was over ${timeout} old`,
@@ -84,7 +86,7 @@ export const enWhy = ({ list, number }: Format) => {
       noHeartbeat: (timeout: string) => `Over ${timeout} passed after the last new heartbeat`,
       noPong: (timeout: string) => `A ping went unanswered for over ${timeout}`,
       phi: (threshold: string) => `With no newer heartbeat, φ passed ${threshold}`,
-      unrefuted: 'The suspicion was not refuted in time',
+      unrefuted: 'No refutation (“I\u00a0am\u00a0alive”) came in time',
       counted: 'A majority had reported the same suspicion',
     },
     ranScript: (node: number, member: number, isSuspicion: boolean) =>
@@ -99,7 +101,7 @@ export const enWhy = ({ list, number }: Format) => {
       pong: (node: number, member: number, time: string | null) =>
         time === null
           ? `${n(node)} will suspect ${n(member)} once a ping has gone unanswered for the whole timeout.`
-          : `Unless ${n(member)} answers its ping, ${n(node)} will suspect it in ${time}.`,
+          : `${n(node)} has pinged ${n(member)}. Unless a reply arrives, it will suspect ${n(member)} in ${time}.`,
       probe: (node: number, member: number) =>
         `${n(node)} lists ${n(member)} as alive until its own probe fails, or another node tells it otherwise.`,
       told: (node: number, member: number) =>

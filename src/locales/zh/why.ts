@@ -23,6 +23,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       suspects: (node, member) => `为什么 ${n(node)} 怀疑 ${n(member)}`,
       dead: (node, member) => `为什么 ${n(node)} 判定 ${n(member)} 失效`,
       wronglyDead: (node, member) => `为什么 ${n(node)} 错误地判定 ${n(member)} 失效`,
+      gone: (node, member) => `为什么 ${n(node)} 不再认为 ${n(member)} 存活`,
       unknown: (node, member) => `为什么 ${n(node)} 的列表里没有 ${n(member)}`,
     },
     wrote: (member, stamp, to) => `${n(member)} 写下${stamp}（表示“我还存活”），发给 ${n(to)}。`,
@@ -60,18 +61,19 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
     },
     end: (clause) => `${clause}。`,
     so: (clause, node, member, isSuspicion) => `${clause}，于是 ${decides(node, member, isSuspicion)}。`,
+    soGone: (clause, node, member) => `${clause}，于是 ${n(node)} 不再认为 ${n(member)} 存活。`,
     pinged: {
       ping: (node, member) => `${n(node)} 向 ${n(member)} 发出 ping，但 ping 丢失。`,
       ack: (node, member) => `${n(node)} 向 ${n(member)} 发出 ping，但应答丢失。`,
-      unanswered: (node, member) => `${n(node)} 向 ${n(member)} 发出 ping，没有及时收到应答。`,
+      unanswered: (node, member) => `${n(node)} 向 ${n(member)} 发出 ping。`,
     },
     probeFailed: {
       helped: (helper, others) =>
         others === 0
-          ? `请 ${n(helper)} 间接探测也没有成功`
-          : `请 ${n(helper)} 等 ${number(others + 1)} 个节点间接探测也没有成功`,
+          ? `没有及时收到应答，请 ${n(helper)} 间接探测也无果`
+          : `没有及时收到应答，请 ${n(helper)} 等 ${number(others + 1)} 个节点间接探测也无果`,
       paused: (node) => `${n(node)} 一直暂停到探测超时`,
-      unanswered: '探测超时',
+      unanswered: '没有及时收到应答',
     },
     reasons: {
       tooOld: (timeout) => `时间戳已超过 ${timeout}未更新`,
@@ -80,7 +82,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       noHeartbeat: (timeout) => `距上一次收到新心跳已超过 ${timeout}`,
       noPong: (timeout) => `ping 超过 ${timeout}没有应答`,
       phi: (threshold) => `没有更新的心跳，φ 超过了 ${threshold}`,
-      unrefuted: '怀疑没有及时得到反驳',
+      unrefuted: '没有及时收到反驳（“我还存活”）',
       counted: '多数节点都报告了同样的怀疑',
     },
     ranScript: (node, member, isSuspicion) => `按照代码，${decides(node, member, isSuspicion)}。`,
@@ -93,7 +95,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       pong: (node, member, time) =>
         time === null
           ? `要等 ping 超时仍无应答，${n(node)} 才会怀疑 ${n(member)}。`
-          : `如果 ${n(member)} 不应答 ping，${n(node)} 将${after(time)}怀疑它。`,
+          : `${n(node)} 已向 ${n(member)} 发出 ping。如果收不到应答，它将${after(time)}怀疑 ${n(member)}。`,
       probe: (node, member) =>
         `除非自己探测失败，或从其他节点得到消息，${n(node)} 会一直认为 ${n(member)} 存活。`,
       told: (node, member) => `${n(node)} 不监视 ${n(member)}，在接到通知之前会一直认为它存活。`,

@@ -53,17 +53,19 @@ export function readWhy(run: Run, lists: MemberLists, observer: number, member: 
   }))
   if (!isFailed(belief) || causes.length === 0)
     sentences.push({ text: describePresent(source, lists), time: null, hop: null })
-  return { heading: headingOf(source, lists), sentences }
+  return { heading: headingOf(source, lists, causes.at(-1)), sentences }
 }
 
-function headingOf({ run, t, observer, member }: Source, lists: MemberLists): string {
+function headingOf({ run, t, observer, member }: Source, lists: MemberLists, last?: Cause): string {
   const { headings } = t.why
   const belief = lists.belief(observer, member)
   if (belief === LIVE)
     return headings[isRunning(run.frame, member) ? 'alive' : 'stillAlive'](observer, member)
   if (belief === SUSPECT) return headings.suspects(observer, member)
   if (!isFailed(belief)) return headings.unknown(observer, member)
-  return headings[lists.checkVerdict(observer, member, belief) ? 'wronglyDead' : 'dead'](observer, member)
+  if (lists.checkVerdict(observer, member, belief)) return headings.wronglyDead(observer, member)
+  const isGoodbye = last?.kind === 'reached' && last.content === 'gone'
+  return headings[isGoodbye ? 'gone' : 'dead'](observer, member)
 }
 
 function describeCause(source: Source, cause: Cause, isDecisive: boolean): string {
@@ -99,7 +101,8 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
     case 'reached': {
       const update = cause.content === 'stamp' ? why.theStamp(stamp) : why.updates[cause.content](member)
       const clause = why.reached(update, node, cause.through, cause.from)
-      return isDecisive ? why.so(clause, node, member, false) : why.end(clause)
+      if (!isDecisive) return why.end(clause)
+      return cause.content === 'gone' ? why.soGone(clause, node, member) : why.so(clause, node, member, false)
     }
     case 'pinged':
       return why.pinged[cause.lost ?? 'unanswered'](node, member)
