@@ -28,7 +28,7 @@ const frameAt = createFrameReader()
 
 /** Finds every hop and every cause of a belief in the trace, in order. Returns the kinds of the causes. */
 function checkCauses(run, observer, member) {
-  const { trace, frame, schedule } = run
+  const { trace, frame } = run
   const acts = range(trace.rounds)
     .flatMap((round) => actsOf(trace, round))
     .filter(({ after }) => after <= frame.tick)
@@ -88,7 +88,8 @@ function checkCauses(run, observer, member) {
       refuted: () => own.some((act) => entryAt(act.after, member).stamp > entryAt(act.before, member).stamp),
       'said-goodbye': () =>
         own.some((act) => act.kind === 'down') && flightOf(cause.hops[0]).sentTick === tick,
-      stopped: () => schedule.scenario.actions.some((action) => action.node === node) || own.length > 0,
+      stopped: () => !isRunningAt(tick + 1) && (tick === 0 || isRunningAt(tick) || own.length > 0),
+      restarted: () => own.some((act) => act.kind === 'up'),
       resumed: () => !isRunningAt(tick) && own.length > 0,
       reached: () => actOf(relayed.at(-1)).tick === tick && node === observer,
       lost: () => flightOf(cause.hops[0]).sentTick === tick && actOf(cause.hops[0]).tick <= ticks.at(-1),
@@ -101,8 +102,12 @@ function checkCauses(run, observer, member) {
       'ran-script': () => decides(),
     }
     expect(isInTrace[kind](), `${kind} at tick ${tick}`).toBe(true)
-    if (kind === 'stopped' && (cause.outage.endTick ?? Infinity) > tick + 1 && tick + 1 <= frame.tick)
-      expect(isRunningAt(tick + 1), 'it had stopped').toBe(false)
+    if (kind === 'reached') {
+      const senders = relayed.map(({ from }) => from)
+      const named = [...(cause.from === null ? [] : [cause.from]), ...cause.through]
+      expect(named, 'it names the last senders').toEqual(senders.slice(senders.length - named.length))
+      expect(cause.through, 'the member is no relay').not.toContain(member)
+    }
   }
 
   for (const t of [en, zh]) {
@@ -141,6 +146,7 @@ invariant(
 
 const PARAMS = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
 const kill = (at, node = 3) => ({ at, kind: 'kill', node })
+const restart = (at, node = 3) => ({ at, kind: 'restart', node })
 const loss = (percent) => ({ at: 0, kind: 'loss', percent })
 const SWIM = { protocol: 'swim', params: { roundMs: 250 } }
 
@@ -195,7 +201,7 @@ const SCENES = [
   ['a verdict of SWIM', 600, { ...SWIM, actions: [kill(240)] }, 7],
   ['a refutation', 420, { ...SWIM, actions: [{ at: 240, kind: 'freeze', node: 3, forTicks: 100 }] }, 7],
   ['a goodbye', 320, { ...SWIM, actions: [{ at: 240, kind: 'leave', node: 3 }] }, 7],
-  ['a restart that is not known yet', 203, { actions: [kill(80), { at: 200, kind: 'restart', node: 3 }] }, 7],
+  ['a restart that is not known yet', 203, { actions: [kill(80), restart(200)] }, 7],
   [
     'a paused observer',
     201,
@@ -211,6 +217,34 @@ const SCENES = [
   ['a wrong clock', 200, { actions: [{ at: 80, kind: 'offset', node: 3, aheadMs: -6000 }] }, 7, 3],
   ['a ring', 200, { protocol: 'ring', params: {}, actions: [kill(80)] }, 7],
   ['a ring before its watcher knows', 90, { protocol: 'ring', params: {}, actions: [kill(80)] }, 7],
+  ['a ring’s next watcher', 250, { protocol: 'ring', params: {}, actions: [kill(80), kill(80, 4)] }, 5, 3],
+  [
+    'a monitor that missed the crash',
+    300,
+    { protocol: 'central', params: {}, actions: [kill(80, 0), kill(80), restart(200, 0)] },
+    7,
+    3,
+  ],
+  [
+    'an observer that restarted with its memory',
+    201,
+    { actions: [kill(80, 7), { ...restart(200, 7), memory: true }] },
+    7,
+    3,
+  ],
+  ['a member that has just restarted', 140, { actions: [kill(80), restart(120)] }, 7],
+  [
+    'an observer whose clock runs fast',
+    400,
+    {
+      protocol: 'heartbeats',
+      params: { tFailMs: 4500 },
+      actions: [{ at: 0, kind: 'drift', node: 7, ppt: 500 }, kill(140)],
+    },
+    7,
+    3,
+  ],
+  ['a paused member', 100, { actions: [{ at: 80, kind: 'freeze', node: 3, forTicks: 100 }] }, 7],
   ['a central monitor', 200, { protocol: 'central', params: {}, actions: [kill(80)] }, 7],
   ['φ accrual', 400, { protocol: 'phi', params: {}, actions: [kill(100)] }, 7],
   ['Redis', 200, { protocol: 'redis', params: { nodeTimeoutMs: 2000 }, actions: [kill(100)] }, 7],
@@ -233,6 +267,20 @@ test('a node presumes the member dead when its last sentence said that it would'
     beliefs.push(run.frame.beliefs[7 * 12 + 9])
   }
   expect(beliefs).toEqual([LIVE, STALE])
+})
+
+test('a suspicion becomes a verdict no later than its last sentence said', async () => {
+  const run = await openAt(0, { ...SWIM, actions: [kill(240)] })
+  let suspicions = 0
+  for (const observer of observersOf(run, 3)) {
+    await drawAt(run, 363)
+    const [, seconds] = (await wordsOf(run, observer, 3)).at(-1).match(/within ([\d.]+) s/) ?? []
+    if (!seconds) continue
+    suspicions++
+    await drawAt(run, 363 + Math.ceil((1000 * seconds) / 12.5) + 2)
+    expect(isFailed(run.frame.beliefs[observer * 12 + 3])).toBe(true)
+  }
+  expect(suspicions).toBeGreaterThan(5)
 })
 
 test('a message that could not have brought the heartbeat is not blamed', async () => {

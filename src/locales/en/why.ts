@@ -12,7 +12,7 @@ export const enWhy = ({ list, number }: Format) => {
     `${n(member)} ${verb}.${age === null ? '' : ` The timestamp was already ${age} old.`}`
   const stoppedUntil = (verb: string, back: string) => (member: number, time: string) =>
     `${n(member)} ${verb}, and ${back} at ${time}.`
-  const within = (time: string | null): string => (time === null ? '' : ` in ${time}`)
+  const after = (time: string | null): string => (time === null ? '' : ` in ${time}`)
   return {
     menu: 'The node to explain',
     now: 'now',
@@ -31,6 +31,7 @@ export const enWhy = ({ list, number }: Format) => {
       `${n(member)} raised its incarnation number, and told ${n(to)} “I\u00a0am\u00a0alive”.`,
     saidGoodbye: (member: number, to: number) => `${n(member)} left, and said goodbye to ${n(to)}.`,
     resumed: (node: number) => `${n(node)} resumed after a pause, and checked its timers first.`,
+    restarted: (node: number) => `${n(node)} restarted.`,
     lost: (from: number, to: number, stamp: string) =>
       `${n(from)} sent ${n(to)} a newer ${stamp}, but it was lost.`,
     stopped: {
@@ -45,7 +46,7 @@ export const enWhy = ({ list, number }: Format) => {
       pause: stoppedUntil('was paused', 'resumed'),
       leave: stoppedUntil('left', 'came back'),
     },
-    theStamp: (stamp: string) => `The ${stamp}`,
+    stampOf: (member: number, stamp: string) => `${n(member)}’s ${stamp}`,
     updates: {
       alive: (member: number) => `The news that ${n(member)} is alive`,
       suspect: (_member: number) => 'The suspicion',
@@ -54,11 +55,11 @@ export const enWhy = ({ list, number }: Format) => {
     },
     /** A clause, which `end` or `so` completes. */
     reached(update: string, node: number, through: readonly number[], from: number | null): string {
-      if (from !== null) return `${update} reached ${n(node)} from ${n(from)}`
-      if (through.length === 0) return `${update} reached ${n(node)}`
+      const arrived = `${update} reached ${n(node)}${from === null ? '' : ` from ${n(from)}`}`
+      if (through.length === 0) return arrived
       const relays =
         through.length > MAX_NAMED_RELAYS ? `${number(through.length)} nodes` : list(through.map(n))
-      return `${update} reached ${n(node)} through ${relays}`
+      return `${arrived} through ${relays}`
     },
     end: (clause: string) => `${clause}.`,
     so: (clause: string, node: number, member: number, isSuspicion: boolean) =>
@@ -84,6 +85,8 @@ export const enWhy = ({ list, number }: Format) => {
       wrongClock: (node: number, timeout: string) =>
         `${n(node)}’s clock is wrong. The timestamp looked over ${timeout} old`,
       noHeartbeat: (timeout: string) => `Over ${timeout} passed after the last new heartbeat`,
+      waited: (node: number, timeout: string) => `${n(node)} waited over ${timeout} for a heartbeat`,
+      onClock: (timeout: string, node: number) => `${timeout} on ${n(node)}’s clock`,
       noPong: (timeout: string) => `A ping went unanswered for over ${timeout}`,
       phi: (threshold: string) => `With no newer heartbeat, φ passed ${threshold}`,
       unrefuted: 'No refutation (“I\u00a0am\u00a0alive”) came in time',
@@ -93,9 +96,10 @@ export const enWhy = ({ list, number }: Format) => {
       `Following its script, ${decides(node, member, isSuspicion)}.`,
     open: {
       newer: (stamp: string, node: number, member: number, time: string | null) =>
-        `Unless a newer ${stamp} arrives, ${n(node)} will presume ${n(member)} dead${within(time)}.`,
-      refutation: (node: number, member: number, time: string | null, mayShrink: boolean) =>
-        `Unless ${n(member)} refutes the suspicion, ${n(node)} will presume it dead${within(time && mayShrink ? `at most ${time}` : time)}.`,
+        `Unless a newer ${stamp} arrives, ${n(node)} will presume ${n(member)} dead${after(time)}.`,
+      /** Another node's verdict may come sooner. */
+      refutation: (node: number, member: number, time: string | null) =>
+        `Unless a refutation arrives, ${n(node)} will presume ${n(member)} dead${time === null ? '' : ` within ${time}`}.`,
       majority: (node: number, member: number) =>
         `${n(node)} will presume ${n(member)} dead once a majority reports the same suspicion.`,
       pong: (node: number, member: number, time: string | null) =>
@@ -107,7 +111,8 @@ export const enWhy = ({ list, number }: Format) => {
       told: (node: number, member: number) =>
         `${n(node)} does not watch ${n(member)}, and lists it as alive until it is told otherwise.`,
       script: (node: number) => `${n(node)}’s script decides when that changes.`,
-      unheard: (node: number, member: number) => `${n(node)} has had no news that ${n(member)} is alive.`,
+      unheard: (node: number, member: number) =>
+        `Since it started, ${n(node)} has had no news that ${n(member)} is alive.`,
       noCause: 'The recent rounds do not show the cause.',
     },
   }

@@ -30,6 +30,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
     refuted: (member, to) => `${n(member)} 提高 incarnation 编号，告诉 ${n(to)}“我还存活”。`,
     saidGoodbye: (member, to) => `${n(member)} 离开，并向 ${n(to)} 告别。`,
     resumed: (node) => `${n(node)} 结束暂停，先检查了计时器。`,
+    restarted: (node) => `${n(node)} 重启。`,
     lost: (from, to, stamp) => `${n(from)} 向 ${n(to)} 发出更新的${stamp}，但消息丢失。`,
     stopped: {
       kill: stopped('被终止'),
@@ -43,7 +44,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       pause: stoppedUntil('暂停', '继续运行'),
       leave: stoppedUntil('离开', '重新加入'),
     },
-    theStamp: (stamp) => `该${stamp}`,
+    stampOf: (member, stamp) => `${n(member)} 的${stamp}`,
     updates: {
       alive: (member) => `“${n(member)} 存活”的消息`,
       suspect: () => '这一怀疑',
@@ -51,13 +52,13 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       gone: () => '这条消息',
     },
     reached(update, node, through, from) {
-      if (from !== null) return `${update}由 ${n(from)} 传给 ${n(node)}`
-      if (through.length === 0) return `${update}到达 ${n(node)}`
+      const source = from === null ? '' : `由 ${n(from)} `
+      if (through.length === 0) return `${update}${source}${source ? '传给' : '到达'} ${n(node)}`
       const relays =
         through.length > MAX_NAMED_RELAYS
           ? `${number(through.length)} 个节点`
           : `${through.map(n).join('、')} `
-      return `${update}经 ${relays}传到 ${n(node)}`
+      return `${update}${source}经 ${relays}传到 ${n(node)}`
     },
     end: (clause) => `${clause}。`,
     so: (clause, node, member, isSuspicion) => `${clause}，于是 ${decides(node, member, isSuspicion)}。`,
@@ -80,6 +81,8 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       tooOldUnread: (timeout) => `列表中的时间戳已超过 ${timeout}未更新`,
       wrongClock: (node, timeout) => `${n(node)} 的时钟不准，时间戳看上去已超过 ${timeout}未更新`,
       noHeartbeat: (timeout) => `距上一次收到新心跳已超过 ${timeout}`,
+      waited: (node, timeout) => `${n(node)} 等待心跳已超过 ${timeout}`,
+      onClock: (timeout, node) => `${timeout}（按 ${n(node)} 的时钟）`,
       noPong: (timeout) => `ping 超过 ${timeout}没有应答`,
       phi: (threshold) => `没有更新的心跳，φ 超过了 ${threshold}`,
       unrefuted: '没有及时收到反驳（“我还存活”）',
@@ -89,8 +92,8 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
     open: {
       newer: (stamp, node, member, time) =>
         `如果收不到更新的${stamp}，${n(node)} 将${after(time)}判定 ${n(member)} 失效。`,
-      refutation: (node, member, time, mayShrink) =>
-        `如果 ${n(member)} 不反驳，${n(node)} ${time && mayShrink ? '最迟' : ''}将${after(time)}判定它失效。`,
+      refutation: (node, member, time) =>
+        `如果收不到反驳，${n(node)} 将${time === null ? '' : `在 ${time}内`}判定 ${n(member)} 失效。`,
       majority: (node, member) => `等多数节点都报告同样的怀疑，${n(node)} 就会判定 ${n(member)} 失效。`,
       pong: (node, member, time) =>
         time === null
@@ -100,7 +103,7 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
         `除非自己探测失败，或从其他节点得到消息，${n(node)} 会一直认为 ${n(member)} 存活。`,
       told: (node, member) => `${n(node)} 不监视 ${n(member)}，在接到通知之前会一直认为它存活。`,
       script: (node) => `何时改变由 ${n(node)} 的代码决定。`,
-      unheard: (node, member) => `${n(node)} 还没有收到 ${n(member)} 存活的消息。`,
+      unheard: (node, member) => `${n(node)} 启动后还没有收到 ${n(member)} 存活的消息。`,
       noCause: '从最近几轮看不出原因。',
     },
   }

@@ -25,10 +25,10 @@ type Update = Exclude<Hop['content'], 'probe' | 'helper' | 'any'>
 
 /** One event on the way to a belief, with the messages that it names. */
 export type Cause = { readonly tick: number; readonly node: number; readonly hops: readonly Hop[] } & (
-  | { readonly kind: 'wrote' | 'refuted' | 'said-goodbye' | 'resumed' | 'lost' }
+  | { readonly kind: 'wrote' | 'refuted' | 'said-goodbye' | 'resumed' | 'restarted' | 'lost' }
   /** The member stopped. `sinceTick` is when it had written the timestamp on the path. */
   | { readonly kind: 'stopped'; readonly outage: Outage; readonly sinceTick: number | null }
-  /** An update arrived. It came straight `from` a node, or `through` those that passed it on. */
+  /** An update arrived. It came `from` its only sender or from the member, and `through` those that passed it on. */
   | {
       readonly kind: 'reached'
       readonly content: Update
@@ -44,7 +44,13 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
     }
   /** The node changed its belief by itself. */
   | { readonly kind: 'unrefuted' | 'counted' | 'ran-script'; readonly belief: number }
-  | { readonly kind: 'timed-out'; readonly belief: number; readonly wasPaused: boolean }
+  | {
+      readonly kind: 'timed-out'
+      readonly belief: number
+      readonly wasPaused: boolean
+      /** Whether the wait began with a stamp, and not with the node's start or its turn to watch the member. */
+      readonly isSinceStamp: boolean
+    }
 )
 
 interface Source {
@@ -82,7 +88,8 @@ export function watches(run: Run, observer: number, member: number): boolean {
 function causesOfTrust(source: Source, entry: EntryChange): Cause[] {
   const { run, member } = source
   if (entry.belief !== LIVE) return []
-  if (watches(run, entry.node, member)) return causesOfStamp(source, entry)
+  if (watches(run, entry.node, member))
+    return isFromBeforeWatching(run, entry, run.frame.tick) ? [] : causesOfStamp(source, entry)
   // A refutation does not explain why a member that has stopped since is still listed.
   const revival = findChange(entry, (_, previous) => previous.belief !== LIVE)
   const isRevival = revival?.message && isSuspectedOrFailed(revival.previous?.belief ?? LIVE)
@@ -95,9 +102,9 @@ function causesOfTrust(source: Source, entry: EntryChange): Cause[] {
   return hasRefuted
     ? [
         { kind: 'refuted', tick: origin.tick, node: member, hops: hops.slice(0, 1) },
-        arrival(revival, hops, 1),
+        arrival(source, revival, hops, 1),
       ]
-    : [arrival(revival, hops, 0)]
+    : [arrival(source, revival, hops, 0)]
 }
 
 /** Follows the timestamp or heartbeat of an entry back to the member that wrote it. */
@@ -106,10 +113,10 @@ function causesOfStamp(source: Source, entry: EntryChange): Cause[] {
   const taken = findChange(entry, (_, previous) => previous.stamp !== stamp)
   if (!taken?.message || stamp === ABSENT) return []
   const { hops, origin } = followBack(source, taken, 'stamp', (change) => change.stamp === stamp)
-  if (origin?.node !== source.member) return [arrival(taken, hops, 0)]
+  if (origin?.node !== source.member) return [arrival(source, taken, hops, 0)]
   return [
     { kind: 'wrote', tick: origin.tick, node: origin.node, hops: hops.slice(0, 1) },
-    arrival(taken, hops, 1),
+    arrival(source, taken, hops, 1),
   ]
 }
 
@@ -136,11 +143,11 @@ function causesOfAccusation(source: Source, entry: EntryChange): Cause[] {
     if (leave && leave.tick <= tick)
       return [
         { kind: 'said-goodbye', tick: leave.tick, node: member, hops: hops.slice(0, 1) },
-        arrival(onset, hops, 1),
+        arrival(source, onset, hops, 1),
       ]
   }
   const decision = origin ? causesOfDecision(source, origin, false) : []
-  const told = arrival(onset, hops, 0)
+  const told = arrival(source, onset, hops, 0)
   // The node that decided is no relay.
   return [...decision, decision.length > 0 ? { ...told, through: told.through.slice(1) } : told]
 }
@@ -160,13 +167,24 @@ function causesOfDecision(source: Source, change: EntryChange, isObserver: boole
       return [...(isObserver ? causesOfAccusation(source, previous) : []), { ...decision, kind: 'unrefuted' }]
     return causesOfProbe(run, member, change)
   }
-  const held = isObserver && run.protocol.stamp !== 'incarnation' ? causesOfStamp(source, previous) : []
-  const hindrance = pauseBefore(run, change) ?? lossBefore(source, change)
+  const hindrance = pauseBefore(run, change) ?? restartBefore(run, change) ?? lossBefore(source, change)
+  const wasPaused = hindrance?.kind === 'resumed'
+  const hasStamp = previous.stamp !== ABSENT && hindrance?.kind !== 'restarted'
+  const isSinceStamp = hasStamp && (wasPaused || !isFromBeforeWatching(run, previous, tick))
+  const showsStamp = isObserver && isSinceStamp && run.protocol.stamp !== 'incarnation'
   return [
-    ...held,
+    ...(showsStamp ? causesOfStamp(source, previous) : []),
     ...(hindrance ? [hindrance] : []),
-    { ...decision, kind: 'timed-out', wasPaused: hindrance?.kind === 'resumed' },
+    { ...decision, kind: 'timed-out', wasPaused, isSinceStamp },
   ]
+}
+
+/** In a ring, a node that takes over watching a member starts a new timer, so an older heartbeat explains nothing. */
+function isFromBeforeWatching({ protocol, schedule }: Run, entry: EntryChange, tick: number): boolean {
+  const { tFailMs, roundMs } = schedule.scenario.params
+  const clock = schedule.monotonicOf(entry.node)
+  const ageMs = clock.at(Math.floor(tick)) - clock.at(entry.heardTick)
+  return protocol.monitorsSubset === true && ageMs > Number(tFailMs) + roundMs
 }
 
 /**
@@ -212,13 +230,16 @@ function takenBySender(
 
 /** The arrival of an update. It names the hops from `first` on, because the cause before it may have named one. */
 function arrival(
+  { member }: Source,
   { tick, node }: EntryChange,
   hops: readonly Hop[],
   first: 0 | 1,
 ): Cause & { kind: 'reached' } {
   const content = hops[0]?.content as Update
-  const through = hops.slice(first).map(({ from }) => from)
-  const from = first === 0 && hops.length === 1 ? (through[0] as number) : null
+  const senders = hops.slice(first).map(({ from }) => from)
+  const namesSource = first === 0 && (hops.length === 1 || senders[0] === member)
+  const from = namesSource ? (senders[0] as number) : null
+  const through = namesSource ? senders.slice(1) : senders
   return { kind: 'reached', tick, node, content, from, through, hops: hops.slice(first) }
 }
 
@@ -277,6 +298,15 @@ function pauseBefore({ trace, frame }: Run, { node, tick }: EntryChange): Cause 
   const isEnding = (outage: Outage): boolean =>
     outage.node === node && outage.kind === 'pause' && outage.endTick === tick
   return outagesAt(trace, frame.tick).some(isEnding) ? { kind: 'resumed', tick, node, hops: [] } : undefined
+}
+
+/** Returns a node's restart, if it has taken no stamp between that and a timeout. */
+function restartBefore({ trace, frame }: Run, { node, tick, previous }: EntryChange): Cause | undefined {
+  const restartTick = outagesAt(trace, frame.tick).findLast(
+    (outage) => outage.node === node && outage.kind !== 'pause' && (outage.endTick ?? Infinity) <= tick,
+  )?.endTick
+  const hasHeard = previous && previous.stamp !== ABSENT && previous.heardTick > (restartTick ?? 0)
+  return restartTick && !hasHeard ? { kind: 'restarted', tick: restartTick, node, hops: [] } : undefined
 }
 
 /** Returns the latest lost message that would have brought a running member's newer stamp before a timeout. */

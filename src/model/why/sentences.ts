@@ -3,7 +3,6 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { isFailed, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
-import { isRunning } from '../../sim/trace/frame.ts'
 import type { Hop, NumberedHop } from '../cluster.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { presenterFor } from '../presenters/registry.ts'
@@ -59,8 +58,7 @@ export function readWhy(run: Run, lists: MemberLists, observer: number, member: 
 function headingOf({ run, t, observer, member }: Source, lists: MemberLists, last?: Cause): string {
   const { headings } = t.why
   const belief = lists.belief(observer, member)
-  if (belief === LIVE)
-    return headings[isRunning(run.frame, member) ? 'alive' : 'stillAlive'](observer, member)
+  if (belief === LIVE) return headings[run.frame.up[member] === 1 ? 'alive' : 'stillAlive'](observer, member)
   if (belief === SUSPECT) return headings.suspects(observer, member)
   if (!isFailed(belief)) return headings.unknown(observer, member)
   if (lists.checkVerdict(observer, member, belief)) return headings.wronglyDead(observer, member)
@@ -84,7 +82,8 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
     case 'said-goodbye':
       return why.saidGoodbye(member, receiver())
     case 'resumed':
-      return why.resumed(node)
+    case 'restarted':
+      return why[cause.kind](node)
     case 'lost':
       return why.lost(node, receiver(), stamp)
     case 'stopped': {
@@ -99,7 +98,8 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
       return why.stopped[how](member, age)
     }
     case 'reached': {
-      const update = cause.content === 'stamp' ? why.theStamp(stamp) : why.updates[cause.content](member)
+      const update =
+        cause.content === 'stamp' ? why.stampOf(member, stamp) : why.updates[cause.content](member)
       const clause = why.reached(update, node, cause.through, cause.from)
       if (!isDecisive) return why.end(clause)
       return cause.content === 'gone' ? why.soGone(clause, node, member) : why.so(clause, node, member, false)
@@ -122,30 +122,32 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
   }
 }
 
-function describeTimeout(
-  { run, t, member }: Source,
-  { node, tick, wasPaused }: Cause & { kind: 'timed-out' },
-): string {
+function describeTimeout({ run, t, member }: Source, cause: Cause & { kind: 'timed-out' }): string {
   const { reasons } = t.why
   const { protocol, schedule } = run
+  const { node, tick, wasPaused, isSinceStamp } = cause
   const { tFailMs, nodeTimeoutMs, threshold } = schedule.scenario.params
   if (typeof threshold === 'number') return reasons.phi(t.format.number(threshold))
-  if (typeof nodeTimeoutMs === 'number') return reasons.noPong(t.format.exactSeconds(nodeTimeoutMs))
-  const timeout = t.format.exactSeconds(Number(tFailMs))
-  if (!isTimestamp(protocol)) return reasons.noHeartbeat(timeout)
-  const isWrong = (owner: number): boolean =>
-    schedule.clockOf(owner).at(tick) !== clockAt(tick, schedule.timeBase)
-  const wrongClock = [node, member].find(isWrong)
-  if (wrongClock !== undefined) return reasons.wrongClock(wrongClock, timeout)
-  // Something newer may have come during a pause, and be waiting unread.
-  return reasons[wasPaused ? 'tooOldUnread' : 'tooOld'](timeout)
+  const timeout = t.format.exactSeconds(Number(nodeTimeoutMs ?? tFailMs))
+  const trueMs = clockAt(tick, schedule.timeBase)
+  const hasWrongClock = (owner: number): boolean => schedule.clockOf(owner).at(tick) !== trueMs
+  if (isTimestamp(protocol)) {
+    const wrongClock = [node, member].find(hasWrongClock)
+    if (wrongClock !== undefined) return reasons.wrongClock(wrongClock, timeout)
+    // Something newer may have come while the node was paused or down.
+    return reasons[wasPaused || !isSinceStamp ? 'tooOldUnread' : 'tooOld'](timeout)
+  }
+  const hasDrifted = hasWrongClock(node) || schedule.monotonicOf(node).at(tick) !== trueMs
+  const wait = hasDrifted ? reasons.onClock(timeout, node) : timeout
+  if (nodeTimeoutMs !== undefined) return reasons.noPong(wait)
+  return isSinceStamp ? reasons.noHeartbeat(wait) : reasons.waited(node, wait)
 }
 
 /** Says what is still open, or that the trace does not show the cause. */
 function describePresent({ run, t, observer, member }: Source, lists: MemberLists): string {
   const { open } = t.why
   const { protocol, schedule } = run
-  const { code, params } = schedule.scenario
+  const { code } = schedule.scenario
   const { belief, leftMs } = lists.row(observer, member)
   if (belief !== LIVE && belief !== SUSPECT)
     return isFailed(belief) ? open.noCause : open.unheard(observer, member)
@@ -155,7 +157,7 @@ function describePresent({ run, t, observer, member }: Source, lists: MemberList
   const left = leftMs === null ? null : t.format.seconds(Math.max(10, leftMs))
   if (belief === SUSPECT) {
     if (countsReports) return open.majority(observer, member)
-    return open.refutation(observer, member, left, params.dynamicSuspicion === true)
+    return open.refutation(observer, member, left)
   }
   if (watches(run, observer, member)) return open.newer(stampName(protocol, t), observer, member, left)
   if (countsReports) return open.pong(observer, member, left)
