@@ -31,6 +31,8 @@ interface Limit {
   /** The words with which docs/protocols.md names it. */
   readonly named: string
   readonly faults: readonly string[]
+  /** Larger clusters than this must get over a short fault. */
+  readonly maxNodesIfShort?: number
   /** Whether the limit accounts for a wrong entry. */
   explains(entry: WrongEntry, all: readonly WrongEntry[], node: number): boolean
 }
@@ -41,6 +43,7 @@ const LIMITS: readonly Limit[] = [
     entry: 'swim',
     named: 'Two members that have declared each other dead never contact each other again',
     faults: ['partition', 'swizzle'],
+    maxNodesIfShort: 5,
     explains: ({ observer, member, belief }, all) =>
       isFailed(belief) &&
       all.some((one) => one.observer === member && one.member === observer && isFailed(one.belief)),
@@ -114,9 +117,13 @@ describe.each(CLUSTERS.filter((cluster) => IS_FULL || isSampled(cluster)))(
             (fault.lasts || rounds === FAULT_ROUNDS[0]) && (IS_FULL || nodes < 64 || isProcessFault(fault)),
         )
         expect(faults.map(({ name }) => name)).toContain('kill, restart')
+        const limits = LIMITS.filter(
+          (one) =>
+            one.entry === entry && (rounds > FAULT_ROUNDS[0] || nodes <= (one.maxNodesIfShort ?? nodes)),
+        )
         const unsettled = faults.flatMap((fault) => {
           const wrong = settle(cluster, fault, MAX_ROUNDS)
-          const limit = LIMITS.find((one) => one.entry === entry && one.faults.includes(fault.name))
+          const limit = limits.find((one) => one.faults.includes(fault.name))
           const unexplained = wrong.filter((one) => !limit?.explains(one, wrong, node))
           return unexplained.length > 0 ? `${fault.name}: ${unexplained.length} wrong entries` : []
         })
