@@ -237,7 +237,7 @@ describe('a member that is taken back', () => {
     expect(captions.join(' ')).toMatch(
       /so n0 marks it dead.*no live member left and must join again, so .* removed/,
     )
-    expect(captions.at(-1)).toMatch(/After being declared dead, that counts as a rejoin, so/)
+    expect(captions.at(-1)).toMatch(/at an incarnation that no remembered verdict covers, so/)
   })
 
   test('does not owe it to an ack', async () => {

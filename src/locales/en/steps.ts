@@ -237,9 +237,9 @@ export const enSteps = ({ number, plural, list }: Format) => {
         `It carries a higher incarnation (version number) for ${names(members)}, ${old} → ${now}`,
       startsAfresh: (observers: Nodes): string =>
         `${does(observers, 'has', 'have')} no live member left and must join again`,
-      rejoinByPing: (): string => 'A ping from a member that was declared dead counts as a rejoin',
+      rejoinByPing: (): string => 'No remembered verdict covers the ping’s incarnation',
       rejoin: (_observers: Nodes, members: Nodes): string =>
-        `It says that ${does(members, 'is', 'are')} alive. After being declared dead, that counts as a rejoin`,
+        `It says that ${does(members, 'is', 'are')} alive, at an incarnation that no remembered verdict covers`,
       majority: (observers: Nodes, members: Nodes): string =>
         `${does(observers, 'counts')} a majority that cannot reach ${names(members)}`,
     },

@@ -197,8 +197,9 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       incarnation: (members, now, old) =>
         `消息带有 ${names(members)} 更高的 incarnation 编号（版本号）：${old} → ${now}`,
       startsAfresh: (observers) => `${names(observers)} 的列表中已没有其他存活成员，需要重新加入集群`,
-      rejoinByPing: () => '已被判定失效的成员发来 ping，视为重新加入',
-      rejoin: (_observers, members) => `消息称已被判定失效的 ${names(members)} 存活，视为重新加入`,
+      rejoinByPing: () => '没有记下针对这个 ping 的 incarnation 的失效判定',
+      rejoin: (_observers, members) =>
+        `消息称 ${names(members)} 存活，且没有记下针对该 incarnation 的失效判定`,
       majority: (observers, members) => `${names(observers)} 发现多数节点都联系不上 ${names(members)}`,
     },
     timeToRefute: (member, time) => `${nodeName(member)} 有 ${time}的时间反驳。`,
