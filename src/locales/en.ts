@@ -47,7 +47,6 @@ import { enSuggestions } from './en/suggestions.ts'
 import { enTables } from './en/tables.ts'
 import { enViewNames, enViews } from './en/views.ts'
 import { enWhy } from './en/why.ts'
-import { enWorkings } from './en/workings.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
 import type { Language } from './language.ts'
@@ -84,7 +83,6 @@ export const en = {
   ...enEmbedding,
   ...enCompare,
   race: enRace(format),
-  workings: enWorkings(format),
   /** By kind. */
   faultMessages,
   faultFields: enFaultFields,

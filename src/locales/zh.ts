@@ -50,7 +50,6 @@ import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
 import { zhWhy } from './zh/why.ts'
-import { zhWorkings } from './zh/workings.ts'
 
 const format = createFormat('zh-CN')
 const faultMessages = zhFaults(format)
@@ -84,7 +83,6 @@ export const zh: Messages = {
   ...zhEmbedding,
   ...zhCompare,
   race: zhRace(format),
-  workings: zhWorkings(format),
   faultMessages,
   faultFields: zhFaultFields,
   faults: faultNames(faultMessages),
