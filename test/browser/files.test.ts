@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { inProject } from '../../scripts/project.mjs'
+import { en } from '../../src/locales/en.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const sample = (name: string): Buffer => readFileSync(inProject(`test/formats/samples/${name}.json`))
@@ -141,10 +143,22 @@ test('every way of opening bare ticks under a φ preset warns, unless the file n
   await expect(warning).toContainText(/read as 10\sms.*was 300\sms/)
 })
 
-test('an unfinished sweep of 1.2.0 continues with its runs, which gain the newer outcomes', async ({
+const UNFINISHED_SWEEP = readFileSync(inProject('test/support/unfinished-sweep-1.2.0.jsonl'), 'utf8')
+
+test('an unfinished sweep of 1.2.0 opens with all its runs, which the corrected SWIM cannot add to', async ({
   page,
 }) => {
-  const results = readFileSync(inProject('test/support/unfinished-sweep-1.2.0.jsonl'), 'utf8')
+  await openPage(page)
+  await drop(page, UNFINISHED_SWEEP)
+  await expect(page.locator('.measure-count progress')).toHaveAttribute('value', '15')
+  await expect(page.getByRole('button', { name: 'Continue' })).toBeDisabled()
+  await expect(page.getByRole('button', { name: en.measure.rerun })).toBeVisible()
+})
+
+test('an unfinished sweep of this edition continues with its runs, which gain the newer outcomes', async ({
+  page,
+}) => {
+  const results = UNFINISHED_SWEEP.replaceAll('"rules":7,"cell"', `"rules":${RULES_EDITION},"cell"`)
   const notice = page.getByText('“First detected” is now called “First suspected or presumed dead”')
   await openPage(page)
   await drop(page, results)

@@ -72,7 +72,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expectFrame(
     'false-positive',
     /for .*n3.* stale/,
-    /the whole run\s*False positives so far\s*[1-9].*Age of n3/s,
+    /wrongly presumes n3 dead.*Age of n3.*False positives so far\s*[1-9]/s,
   )
   await button(`Back to round ${left}`).click()
   await expect.poll(round).toBe(left)

@@ -21,9 +21,9 @@ import { useEased } from '../timeout/use-eased.ts'
 import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 
 /** The axes take 36 px of this. */
-const HEIGHT_PX = 156
+const HEIGHT_PX = 188
 /** A presentation has larger type, and shares its column with a node's actions. */
-const PRESENTED_HEIGHT_PX = 112
+const PRESENTED_HEIGHT_PX = 132
 /** The handle's knob is mostly in the margin, where it covers no line. */
 const KNOB_OUTSET_PX = 5
 /** The line's label and the marks need the rest of the plot's height. */
@@ -70,7 +70,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
   const toTick = useEased(ages.domain[1], timeout.isHeld)
   // The line's label takes two rows: its value, and its name above that.
   const isClear = (value: number): boolean =>
-    value < timeout.line - 0.16 * top || value > timeout.line + 0.36 * top
+    value < timeout.line - 0.12 * top || value > timeout.line + 0.26 * top
   const describe = kind === 'phi' ? format.number : format.exactSeconds
   const series = VERDICT_STYLES.map(
     (style): Series => ({
