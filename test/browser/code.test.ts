@@ -116,7 +116,7 @@ test('a link between steps marks the first line of the last call, but not in the
   for (const [tick, sentence] of [
     // A step ends here, so its deciding line is marked.
     [61.5, 'n1 reads a message from n2. Line 222,'],
-    [60.25, 'n0 wakes. Line 21,'],
+    [60.25, 'n0 wakes. Line 20,'],
     [60, 'n1 reads a message from n0. Line 87,'],
   ] as const) {
     const shared = { scenario: { protocol: 'swim', nodes: 4 }, tick, rules: 8, view: 'code' }

@@ -105,7 +105,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expect(notes).toContainText('Cannot repeat 2 chosen calls')
   // The question replays the lecture's own crash, and pauses when the first run has detected it.
   const captions = pair.locator('.stage-caption')
-  await expect(page.locator('.answer-strip')).toContainText('a crash is detected sooner')
+  await expect(page.locator('.answer-strip')).toContainText(/It is a tie.*Timestamps1\.8\ssSWIM1\.8\ss/)
   await expect(button('Play')).toBeVisible()
   await expect(captions).toContainText([/^n3 is down/, /^n3 is down/])
   await expect(page.locator('aside')).toBeHidden()

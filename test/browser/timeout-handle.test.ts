@@ -194,6 +194,7 @@ test.describe('with a mouse, a finger and keys', () => {
     await page.setViewportSize({ width: 390, height: 664 })
     await openPage(page, linkTo({ selected: 3 }))
     await page.locator('aside > .handle').tap()
+    await page.locator('.age-chart').evaluate((chart) => chart.scrollIntoView({ block: 'center' }))
     for (const by of [-22, 75, -40])
       await expectSteadyDrag(page, page.locator('.age-chart .knob'), [0, by], true)
   })

@@ -83,7 +83,10 @@ interface Shown {
 const memoryOf = perObject((_: Source['run']['viewState']): { shown?: Shown } => ({}))
 
 /** What a new chart takes over from the one before. */
-type Kept = { readonly [Name in 'emphasised' | 'domain' | 'top']: Ages[Name] | undefined }
+type Kept = { readonly [Name in 'emphasised' | 'domain' | 'top']: Ages[Name] | undefined } & {
+  /** The observer under a timeout that is being dragged. It stays even if the panel would now explain another. */
+  readonly held: number | undefined
+}
 
 /**
  * Returns null if there is nothing to plot. `spotlit` is the observer in the step that is shown. Another timeout keeps
@@ -100,6 +103,7 @@ export function readAges(source: Source, member: number, spotlit?: number, holds
   const keepsObserver = isSameInstant && (last.scenario !== scenario || last.spotlit === spotlit)
   const kept = {
     emphasised: keepsObserver ? last.ages.emphasised : undefined,
+    held: holdsAxes && isSameInstant ? last.ages.emphasised : undefined,
     domain: holdsAxes && isSameInstant ? last.ages.domain : undefined,
     top: holdsAxes ? last?.ages.top : undefined,
   }
@@ -152,7 +156,7 @@ function domainOf({ run }: Source, { kind, limit }: AgeMeasure, outage: Outage |
 
 /** Fits the y axis, in rounds or in units of φ. It leaves room to drag the line up, and past the highest peak. */
 function topFor(peak: number, limit: number): number {
-  const needed = 1.25 * Math.max(limit, peak)
+  const needed = Math.max(1.4 * limit, 1.2 * peak, Math.min(peak + 4, 2 * peak, 10))
   // Round up to 4, 5, 6, 8, 10, 12 and so on, so that the axis rarely changes during playback.
   const power = 2 ** Math.floor(Math.log2(needed))
   return power * ([1, 1.25, 1.5].find((factor) => factor * power >= needed) ?? 2)
@@ -199,6 +203,7 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
   const isUp = (observer: number): boolean => frame.up[observer] === 1
   const verdictsOfLiving = verdicts.filter(({ observer }) => isUp(observer))
   const emphasised =
+    kept?.held ??
     explainedAbout(source.run, member) ??
     kept?.emphasised ??
     observers.find((observer) => observer === spotlit) ??

@@ -112,8 +112,10 @@ export function sceneInputOf(
   const isRoundOver = isBetweenRounds(cluster)
   const news = showsNews(cluster, staging, observer) ? shownNews(cluster, staging, muted) : null
   // A race has two pictures, and no room for their sentences.
-  const explained =
-    news && staging.layoutName !== 'tree' && !context.compared ? (cluster.explained?.() ?? null) : null
+  const hasPath = news !== null && staging.layoutName !== 'tree' && !context.compared
+  const wanted = hasPath ? (cluster.explained?.() ?? null) : null
+  // The chart keeps its node while the timeout is dragged, and the path must lead to the same one.
+  const explained = wanted === null ? null : (readNode(context.charted, cluster.size) ?? wanted)
   const path = explained === null ? [] : pathOf(cluster, explained).filter((hop) => isUnmuted(hop, muted))
   const own = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
