@@ -6,7 +6,7 @@ export const enAges = {
     timestamp: (member: number, observer: number): string =>
       `Age of ${nodeName(member)}’s timestamp at ${nodeName(observer)}`,
     counter: (member: number, observer: number): string =>
-      `Time since ${nodeName(member)}’s heartbeat rose at ${nodeName(observer)}`,
+      `Time since ${nodeName(member)}’s last heartbeat at ${nodeName(observer)}`,
     phi: (member: number, observer: number): string => `φ of ${nodeName(member)} at ${nodeName(observer)}`,
   },
   others: 'other nodes',
