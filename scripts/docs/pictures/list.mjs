@@ -96,8 +96,13 @@ export const PICTURES = {
   },
   'false-positive': {
     shows: 'n0 is running, but 1 node wrongly presumes it dead',
-    run: { scenario: { ...twelveNodes(1000), actions: [{ at: 0, kind: 'loss', percent: 30 }] }, tick: 200 },
-    size: [900, 640],
+    run: {
+      scenario: { ...twelveNodes(1000), actions: [{ at: 0, kind: 'loss', percent: 30 }] },
+      tick: 200,
+      hide: ['header', 'tools', 'playback'],
+    },
+    size: [1100, 520],
+    crop: 'main, aside',
   },
   tree: {
     shows: '58 nodes suspect it',
