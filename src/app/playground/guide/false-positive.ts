@@ -17,13 +17,16 @@ function falsePositivesNear({ trace }: Run, member: number, tick: number): Verdi
 }
 
 /**
- * Picks a false positive that is marked in the focus member's chart, if possible one that has ended. If the chart has
- * none, it picks the latest about any member.
+ * Picks a false positive that is marked in the focus member's chart, if possible one that has ended. The chart marks
+ * one node's only, so another node's about the same member comes next, and then the latest about any member.
  */
 export function pickFalsePositive(run: Run, t: Messages): Verdict | null {
   const marks = markedFalsePositives(run, t)
-  const marked = marks.find(({ endTick }) => endTick !== null) ?? marks[0]
-  const picked = marked ?? falsePositivesAt(run.trace, run.frame.tick)?.latest
+  const { tick: now } = run.frame
+  const recent = falsePositivesNear(run, topicOf(run).member, now).filter(({ tick }) => tick < now)
+  const candidates = marks.length > 0 ? marks : recent
+  const marked = candidates.find(({ endTick }) => endTick !== null) ?? candidates[0]
+  const picked = marked ?? falsePositivesAt(run.trace, now)?.latest
   if (!picked) return null
   const nearby = falsePositivesNear(run, picked.member, picked.tick)
   return nearby.find(({ tick, observer }) => tick === picked.tick && observer === picked.observer) ?? null
