@@ -46,7 +46,7 @@ export function TopicSection({ run: handle, isExpanded }: Props) {
     hasFigures && hasBeliefChart(run, t) && <RunBeliefChart run={run} node={member} />
   )
   const { guide, timeout } = usePage()
-  const isGuided = useStore(guide, ({ isOpen }) => isOpen)
+  const isGuided = useStore(guide, ({ needsRoom }) => needsRoom)
   const isLow = useMedia(PHONE) && !isExpanded
   const isHeld = useStore(timeout, (state) => state.isHeld)
   const explained = useStore(observerChoiceOf(run.viewState), () => explainedObserverOf(run))

@@ -20,6 +20,8 @@ export interface GuideState {
   readonly hasConcluded: boolean
   /** Whether the prompt needs the age chart, even while an update is followed. */
   readonly hasChart: boolean
+  /** Whether the prompt and the chart leave room for only one sentence about a node's belief. */
+  readonly needsRoom: boolean
   /** The last moment that fitted the guide, to return to after the user has left its path. */
   readonly lastOnPath: {
     readonly scenario: Scenario
@@ -36,6 +38,7 @@ export const FRESH_GUIDE: GuideState = {
   countedTick: 0,
   hasConcluded: false,
   hasChart: false,
+  needsRoom: false,
   lastOnPath: null,
 }
 

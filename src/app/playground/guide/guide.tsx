@@ -127,10 +127,11 @@ export function Guide({ run: handle }: RunProps) {
   const isAboutTimeout = step !== null && CHARTED.includes(step)
   // A phone's sheet has room only for the figures.
   const hasChart = isAboutTimeout && !isCompact
+  const needsRoom = isAboutTimeout || (step !== null && nodes <= OPENING.nodes)
   useLayoutEffect(() => {
-    page.guide.set({ hasChart })
-    return () => page.guide.set({ hasChart: false })
-  }, [page, hasChart])
+    page.guide.set({ hasChart, needsRoom })
+    return () => page.guide.set({ hasChart: false, needsRoom: false })
+  }, [page, hasChart, needsRoom])
   // The followed node's buttons have done their work, and make room before the chart appears.
   useLayoutEffect(() => {
     if (isAboutTimeout && run.viewState.get().followed) run.viewState.dispatch({ type: 'select', node: null })
