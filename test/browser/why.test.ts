@@ -44,3 +44,30 @@ test('during playback the block keeps its place and height, and says only its la
   await call(page, 'pause')
   await expect(block.locator('li').first()).toContainText('n9 wrote a timestamp')
 })
+
+test('a user who kills a node without closing the guide gets all the sentences', async ({ page }) => {
+  await openPage(page, '/')
+  await page.getByRole('button', { name: '12 nodes', exact: true }).click()
+  await expect(page.locator('.position b')).toHaveText('round 6')
+  await call(page, 'act', { kind: 'kill', node: 5 })
+  await call(page, 'step', 4)
+  await expect(page.locator('.guide')).toBeVisible()
+  await expect(page.locator('.why .number').first()).toBeInViewport()
+  await expect(page.locator('.why li').last()).toBeInViewport()
+})
+
+test('a printed legend is whole, and does not refer to the panel', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 900 })
+  await openCrash(page)
+  await expect(page.locator('.legend .numbers')).toBeVisible()
+  await page.setViewportSize({ width: 720, height: 900 })
+  await page.emulateMedia({ media: 'print' })
+  await expect(page.locator('.legend .numbers')).toBeHidden()
+  await expect(page.locator('.legend .link')).toBeVisible()
+  const edges = await page
+    .locator('.legend li:visible')
+    .evaluateAll((items) =>
+      items.flatMap((item) => [item.getBoundingClientRect().left, item.getBoundingClientRect().right]),
+    )
+  expect(edges.filter((x) => x < 0 || x > 720)).toEqual([])
+})

@@ -94,8 +94,8 @@ function captionOf({ run, caption }: Panel, { transport }: Messages): string {
 function drawLegend(panels: readonly Panel[], t: Messages, top: number, width: number, scale: number) {
   const items = panels
     .flatMap(({ run, view }) => legendItems(run, t, viewByName(view).legend ?? null))
-    // A picture has neither the panel's chart nor the ring on the node that it follows.
-    .filter(({ isInMenu, name }) => !isInMenu && name !== 'charted')
+    // A picture has no side panel, and so none of the marks that refer to it.
+    .filter(({ isInMenu, name }) => !isInMenu && name !== 'charted' && name !== 'numbers')
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: top }, scale)
   let x = MARGIN
