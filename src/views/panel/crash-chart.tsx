@@ -92,9 +92,10 @@ export function CrashChart({ node, data, names }: Props) {
   )
 }
 
-/** The chart for a single run. It goes with the panel's figure, so it begins at the crash if that is a detection time. */
+/** The chart for a single run. It begins at the crash while the member is down, and otherwise shows the last few rounds. */
 export function RunBeliefChart({ run, node }: NodeProps) {
-  const isAboutCrash = topicOf(run).kind !== 'network' && latestDetection(run, node) !== null
+  const isDown = run.frame.up[node] !== 1
+  const isAboutCrash = isDown && topicOf(run).kind !== 'network' && latestDetection(run, node) !== null
   const data = isAboutCrash ? readCrashChart([run], 'detect', node) : readRecentBeliefs(run, node)
   return data && <CrashChart node={node} data={data} />
 }

@@ -619,6 +619,16 @@ test.each([
   expect(markupOf(<RunBeliefChart run={run} node={5} />, en)).toContain(summary)
 })
 
+test('after a restart, the chart of beliefs ends in the present', async () => {
+  const actions = [
+    { ...KILL, at: 200 },
+    { at: 900, kind: 'restart', node: 5 },
+  ]
+  const run = openLocalRun(scenarioOf({ protocol: 'swim', nodes: 6, actions }))
+  await drawAt(run, 1200)
+  expect(markupOf(<RunBeliefChart run={run} node={5} />, en)).toContain('5 believe it is alive, 0 suspect it')
+})
+
 test('a suspected member has the chart of beliefs, with a scale and no count of false positives', async () => {
   const actions = [{ at: 0, kind: 'loss', percent: 25 }]
   const run = openLocalRun(
