@@ -143,6 +143,8 @@ function describeTimeout({ run, t, member }: Source, cause: Cause & { kind: 'tim
   return isSinceStamp ? reasons.noHeartbeat(wait) : reasons.waited(node, wait)
 }
 
+const MIN_SHOWN_MS = 5
+
 /** Says what is still open, or that the trace does not show the cause. */
 function describePresent({ run, t, observer, member }: Source, lists: MemberLists): string {
   const { open } = t.why
@@ -153,8 +155,8 @@ function describePresent({ run, t, observer, member }: Source, lists: MemberList
     return isFailed(belief) ? open.noCause : open.unheard(observer, member)
   if (code) return open.script(observer)
   const { suspicionOf, countsReports } = presenterFor(protocol)
-  // A timer that has not fired has time left.
-  const left = leftMs === null ? null : t.format.seconds(Math.max(10, leftMs))
+  // A timer that has run out fires in the next tick, and "in 0.00 s" would be wrong.
+  const left = leftMs === null || leftMs < MIN_SHOWN_MS ? null : t.format.seconds(leftMs)
   if (belief === SUSPECT) {
     if (countsReports) return open.majority(observer, member)
     return open.refutation(observer, member, left)
