@@ -13,7 +13,7 @@ export const en: LessonText = {
         { answer: 'Both', reply: 'Correct.' },
       ],
       happened: 'Every running node learned of both crashes.',
-      picture: 'n4 told the others about n2. In Matrix, each crash has a column.',
+      picture: 'n4 got no more heartbeats from n2, and told the others. In Matrix, each crash has a column.',
       why: 'A failure detector is complete if every running node eventually detects every crash. Here each node has two watchers. When two nodes crash, each of them still has a running watcher. So this ring is complete for up to two simultaneous crashes.',
       source: 'Chandra and Toueg 1996',
     },

@@ -68,8 +68,8 @@ export const lesson: Lesson = {
       viewState: ABOUT_N2,
       // The mistake is corrected later, so the run stops while it is in the picture.
       end: (played) => tickAfterEvent(played, 'false-alarm', 2) ?? afterFault.end(played),
-      // n3's announcements would cover the cut link.
-      evidence: () => ({ view: 'graph', muted: ['message gone'] }),
+      // n3's announcements, and the heartbeat from before the cut, would cover the cut link.
+      evidence: () => ({ view: 'graph', muted: ['message gone', 'message beat'] }),
       form: { kind: 'choice', choices: 3 },
       answer({ trace }, tick) {
         const { undetected, firstMistake } = detectorPropertiesAt(trace, tick)

@@ -20,7 +20,7 @@ export const enPicture = (format: Format) => ({
   counter: (value: string): string => `#${value}`,
   /** What a path carries. It has this one label where its sentences are not in view. */
   news: {
-    stamp: (member: string, kind: string): string => `${member}’s ${kind}`,
+    stamp: (member: string, kind: string): string => `${member}’s ${kind}, sent earlier`,
     alive: (member: string): string => `“${member} is alive”`,
     suspect: (member: string): string => `“I suspect ${member}”`,
     failed: (member: string): string => `“${member} is dead”`,

@@ -19,7 +19,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   timestamp: (value) => `t=${value}`,
   counter: (value) => `#${value}`,
   news: {
-    stamp: (member, kind) => withSpaces`${member} 的${kind}`,
+    stamp: (member, kind) => withSpaces`${member} 先前发出的${kind}`,
     alive: (member) => `“${member} 存活”`,
     suspect: (member) => `“我怀疑 ${member}”`,
     failed: (member) => `“${member} 已失效”`,

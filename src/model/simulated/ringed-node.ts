@@ -6,7 +6,7 @@ import { perObject } from '../../sim/core/per-object.ts'
 interface RingedNode {
   /** The node whose line the age chart follows, while the chart is shown. */
   readonly charted: number | null
-  /** The node whose belief the panel explains, while it does. A change makes the graph draw that node's path. */
+  /** The node whose belief the panel explains, while it does. */
   readonly explained: number | null
   readonly hasSentences: boolean
 }

@@ -63,7 +63,7 @@ export function GraphView({ run }: SessionProps) {
       t,
       compared,
       sideA,
-      charted: isPhone ? null : ringed.charted,
+      charted: (isPhone ? null : ringed.charted) ?? ringed.explained,
       hasSentences: ringed.hasSentences,
       dial: hasHandle ? { axis, line, value, isHeld } : undefined,
     }),

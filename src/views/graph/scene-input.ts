@@ -55,7 +55,7 @@ export interface SceneContext {
   readonly sideA: ReadonlySet<number> | null
   /** The scale of the dial, if its timeout circle is a handle. */
   readonly dial?: DialScale & { readonly isHeld: boolean }
-  /** The node whose line the side panel's chart follows. */
+  /** The node that the side panel's chart or sentences follow. */
   readonly charted?: number | null
   /** Whether the side panel's sentences are in view, so that a path can refer to them by number. */
   readonly hasSentences?: boolean
@@ -115,8 +115,11 @@ export function sceneInputOf(
   const hasPath = news !== null && staging.layoutName !== 'tree' && !context.compared
   const wanted = hasPath ? (cluster.explained?.() ?? null) : null
   // The chart keeps its node while the timeout is dragged, and the path must lead to the same one.
-  const explained = wanted === null ? null : (readNode(context.charted, cluster.size) ?? wanted)
-  const path = explained === null ? [] : pathOf(cluster, explained).filter((hop) => isUnmuted(hop, muted))
+  const inPanel = readNode(context.charted, cluster.size)
+  const target = wanted === null ? null : (inPanel ?? wanted)
+  const path = target === null ? [] : pathOf(cluster, target).filter((hop) => isUnmuted(hop, muted))
+  // Without a path or the panel, nothing would say what the ring means.
+  const explained = path.length > 0 || target === inPanel ? target : null
   const own = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
   const isThinned = cluster.relays === true && motion === 'still' && !spread

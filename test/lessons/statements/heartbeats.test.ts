@@ -147,7 +147,8 @@ statements('completeness', 1, {
     allHold(2, 'dead')(run)
     allHold(3, 'dead')(run)
   },
-  'n4 told the others about n2': (run) => expect(run.changes(2)[0].observer).toBe(4),
+  'n4 got no more heartbeats from n2, and told the others': (run) =>
+    expect(run.changes(2)[0].observer).toBe(4),
 })
 
 test('on the ring, n2’s arrows lead only to its running watcher', async () => {

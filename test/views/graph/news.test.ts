@@ -159,10 +159,17 @@ describe('at rest among twelve nodes', () => {
     },
   )
 
+  test('without a path or the panel, no node has the ring', async () => {
+    const raw = { protocol: 'central', params: {}, actions: [{ at: 80, kind: 'kill', node: 0 }] }
+    const { input } = await drawGraph(await openAt(200, raw))
+    expect(input.cluster.explained()).not.toBeNull()
+    expect([input.path, input.explained]).toEqual([[], null])
+  })
+
   test('without its sentences, the path has one label and no numbers', async () => {
     const picture = await drawGraph(await openAt(130, CRASH[1]))
     expect(numbersIn(picture)).toEqual([])
-    expect(wordsIn(picture).filter((word) => word === 'n5’s timestamp')).toHaveLength(1)
+    expect(wordsIn(picture).filter((word) => word === 'n5’s timestamp, sent earlier')).toHaveLength(1)
   })
 
   test('a race draws no path', async () => {
