@@ -155,7 +155,7 @@ describe('at rest among twelve nodes', () => {
       expect([input.path[0].from, input.path.at(-1).to]).toEqual([5, ringedNode(input)])
       expect(input.path.map(({ number }) => number)).toEqual([1, null, 2])
       expect(numbersIn(picture)).toEqual(['1', '2'])
-      expect(wordsIn(picture)).not.toContain('n5’s timestamp')
+      expect(wordsIn(picture)).not.toContain('n5’s timestamp, sent earlier')
     },
   )
 
