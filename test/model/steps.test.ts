@@ -233,7 +233,7 @@ describe('a member that is taken back', () => {
     const cutOff = { at: 60, kind: 'partition', members: '1', forTicks: 200 }
     const run = openLocalRun(scenarioOf({ ...swim('paper'), nodes: 2, actions: [cutOff] }))
     await drawAt(run, 61)
-    const captions = await stepUntil(run, /rejoin/)
+    const captions = await stepUntil(run, /remembered verdict/)
     expect(captions.join(' ')).toMatch(
       /so n0 marks it dead.*no live member left and must join again, so .* removed/,
     )
