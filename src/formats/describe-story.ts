@@ -4,7 +4,6 @@ import type { Traffic } from '../experiments/grading/missing-member.ts'
 import type { Plot, Story } from '../experiments/grading/story.ts'
 import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
-import { storyIn } from '../locales/story.ts'
 import { clockAt, type TimeBase } from '../sim/core/time/clock.ts'
 
 export interface StoryText {
@@ -28,11 +27,10 @@ export interface StoryText {
 type TimeOf = (ticks: number) => string
 
 export function describeStory(story: Story, timeBase: TimeBase, t: Messages): StoryText {
-  const words = storyIn(t)
   const { kind, node, member, cause, line } = story
   const moments = story.moments.map((moment, index) => {
     const isDeciding = index === story.deciding
-    const text = words.moments[moment.kind]({
+    const text = t.story.moments[moment.kind]({
       ...moment,
       node: nodeName(moment.node),
       member: nodeName(moment.member),
@@ -61,35 +59,33 @@ export function describeStory(story: Story, timeBase: TimeBase, t: Messages): St
 
 /** Names the deciding line, or says which line is missing. */
 function verdictOf(story: Story, t: Messages): string[] {
-  const words = storyIn(t)
   const { line, member, moments } = story
-  if (line) return [words.line(line.line, line.reason)]
+  if (line) return [t.story.line(line.line, line.reason)]
   const deciding = moments[story.deciding]
   if (story.kind === 'kept' && story.timeout === 'stuck' && deciding?.kind === 'last-round')
-    return [words.stuck(nodeName(member))]
+    return [t.story.stuck(nodeName(member))]
   const dropped = moments.find(({ kind }) => kind === 'dropped')?.before ?? null
   if (deciding?.kind !== 'put-back' || deciding.after === null || dropped === null) return []
-  return deciding.after <= dropped ? [words.notRefused(nodeName(story.node), dropped)] : []
+  return deciding.after <= dropped ? [t.story.notRefused(nodeName(story.node), dropped)] : []
 }
 
 function describeCause(story: Story, cause: Cause, timeOf: TimeOf, t: Messages): string[] {
-  const words = storyIn(t)
   const [node, member, teller] = [nodeName(story.node), nodeName(story.member), nodeName(cause.node)]
   switch (cause.kind) {
     case 'same-value':
-      return [words.sameValue(member, cause.value, cause.messages)]
+      return [t.story.sameValue(member, cause.value, cause.messages)]
     case 'sent-dropped':
-      return [words.sentDropped(teller, nodeName(cause.member), nodeName(cause.receiver), cause.value)]
+      return [t.story.sentDropped(teller, nodeName(cause.member), nodeName(cause.receiver), cause.value)]
     case 'left-out':
-      if (cause.named === null) return [words.notPassedOn(teller, node, member, cause.messages)]
-      return [words.leftOut(teller, node, member, cause.messages, cause.named.map(nodeName))]
+      if (cause.named === null) return [t.story.notPassedOn(teller, node, member, cause.messages)]
+      return [t.story.leftOut(teller, node, member, cause.messages, cause.named.map(nodeName))]
     case 'never-called': {
       const since = cause.sinceTick > 0 ? timeOf(cause.sinceTick) : null
-      const calls = words.neverCalled(teller, node, since, cause.called.map(nodeName))
-      return teller === member ? [calls] : [words.couldTell(teller, node, member), calls]
+      const calls = t.story.neverCalled(teller, node, since, cause.called.map(nodeName))
+      return teller === member ? [calls] : [t.story.couldTell(teller, node, member), calls]
     }
     default:
-      return [words.couldTell(teller, node, member), ...describePlot(cause, false, timeOf, t)]
+      return [t.story.couldTell(teller, node, member), ...describePlot(cause, false, timeOf, t)]
   }
 }
 
@@ -100,30 +96,37 @@ function describePlot(
   timeOf: TimeOf,
   t: Messages,
 ): string[] {
-  const words = storyIn(t)
   const [node, member] = [nodeName(plot.node), nodeName(plot.member)]
   const traffic = (sender: string, sent: Traffic | undefined, isFirst: boolean): string[] =>
     sent
-      ? [words.traffic(sender, sent.messages, sent.called.map(nodeName), sent.reached.map(nodeName), isFirst)]
+      ? [
+          t.story.traffic(
+            sender,
+            sent.messages,
+            sent.called.map(nodeName),
+            sent.reached.map(nodeName),
+            isFirst,
+          ),
+        ]
       : []
   switch (plot.kind) {
     case 'kept':
-      return [words.kept(node, member, plot.changes, plot.repeats)]
+      return [t.story.kept(node, member, plot.changes, plot.repeats)]
     case 'taken-back':
-      return [words.takenBack(node, member, plot.times)]
+      return [t.story.takenBack(node, member, plot.times)]
     case 'set-back':
-      return [words.setBack(node, member)]
+      return [t.story.setBack(node, member)]
     case 'timed-out': {
-      const drop = words.timedOut(node, member, timeOf(plot.silentTicks), plot.repeats)
-      if (plot.missesUpdate) return [drop, words.missesUpdate]
+      const drop = t.story.timedOut(node, member, timeOf(plot.silentTicks), plot.repeats)
+      if (plot.missesUpdate) return [drop, t.story.missesUpdate]
       return isUnmarked ? [drop, ...traffic(member, plot.ofMember, true)] : [drop]
     }
     case 'ignored':
-      if (isUnmarked && plot.isUnanswered) return [words.unanswered(node, member, plot.messages)]
-      return [words[plot.wasListed ? 'ignoredUpdates' : 'ignored'](node, member, plot.messages)]
+      if (isUnmarked && plot.isUnanswered) return [t.story.unanswered(node, member, plot.messages)]
+      return [t.story[plot.wasListed ? 'ignoredUpdates' : 'ignored'](node, member, plot.messages)]
     case 'never-told':
       return [
-        words.neverTold(
+        t.story.neverTold(
           node,
           member,
           plot.sinceTick > 0 ? timeOf(plot.sinceTick) : null,
@@ -131,7 +134,7 @@ function describePlot(
         ),
         ...traffic(node, plot.ofNode, true),
         ...traffic(member, plot.ofMember, false),
-        ...(plot.staysSplit ? [words.staysSplit] : []),
+        ...(plot.staysSplit ? [t.story.staysSplit] : []),
       ]
   }
 }

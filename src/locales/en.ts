@@ -25,7 +25,6 @@ import { enLessons, enLessonTitles } from './en/lessons.ts'
 import { enLogFindings } from './en/log-findings.ts'
 import { enLogs } from './en/logs.ts'
 import { enHeartbeats, enMatrix } from './en/matrix.ts'
-import { enMeasure } from './en/measure.ts'
 import { enMessageKinds, enShortKinds, enStamps } from './en/message-kinds.ts'
 import { enNarration } from './en/narration.ts'
 import { enNumbers } from './en/numbers.ts'
@@ -43,10 +42,12 @@ import { enShell, enTime } from './en/shell.ts'
 import { enSpaceTime } from './en/space-time.ts'
 import { enSpread } from './en/spread.ts'
 import { enSteps } from './en/steps.ts'
+import { enStory } from './en/story.ts'
 import { enSuggestions } from './en/suggestions.ts'
 import { enTables } from './en/tables.ts'
 import { enViewNames, enViews } from './en/views.ts'
 import { enWhy } from './en/why.ts'
+import { enWorkings } from './en/workings.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
 import type { Language } from './language.ts'
@@ -83,6 +84,7 @@ export const en = {
   ...enEmbedding,
   ...enCompare,
   race: enRace(format),
+  workings: enWorkings(format),
   /** By kind. */
   faultMessages,
   faultFields: enFaultFields,
@@ -105,7 +107,6 @@ export const en = {
   protocolNames: enProtocolNames,
   choices: enChoices,
   protocols: enProtocols,
-  ...enMeasure(format),
   ...enLogFindings(format),
   spaceTime: enSpaceTime(format),
   logs: enLogs(format),
@@ -120,6 +121,7 @@ export const en = {
   codeView: enCodeView(format),
   codeWarning: enCodeWarning(format),
   lab: enLab,
+  story: enStory(format),
   ownText: enScriptTests(format),
 }
 

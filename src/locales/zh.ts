@@ -28,7 +28,6 @@ import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
 import { zhLogFindings } from './zh/log-findings.ts'
 import { zhLogs } from './zh/logs.ts'
 import { zhHeartbeats, zhMatrix } from './zh/matrix.ts'
-import { zhMeasure } from './zh/measure.ts'
 import { zhMessageKinds, zhShortKinds, zhStamps } from './zh/message-kinds.ts'
 import { zhNarration } from './zh/narration.ts'
 import { zhNumbers } from './zh/numbers.ts'
@@ -46,10 +45,12 @@ import { zhShell, zhTime } from './zh/shell.ts'
 import { zhSpaceTime } from './zh/space-time.ts'
 import { zhSpread } from './zh/spread.ts'
 import { zhSteps } from './zh/steps.ts'
+import { zhStory } from './zh/story.ts'
 import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
 import { zhWhy } from './zh/why.ts'
+import { zhWorkings } from './zh/workings.ts'
 
 const format = createFormat('zh-CN')
 const faultMessages = zhFaults(format)
@@ -83,6 +84,7 @@ export const zh: Messages = {
   ...zhEmbedding,
   ...zhCompare,
   race: zhRace(format),
+  workings: zhWorkings(format),
   faultMessages,
   faultFields: zhFaultFields,
   faults: faultNames(faultMessages),
@@ -104,7 +106,6 @@ export const zh: Messages = {
   protocolNames: zhProtocolNames,
   choices: zhChoices,
   protocols: zhProtocols,
-  ...zhMeasure(format),
   ...zhLogFindings(format),
   spaceTime: zhSpaceTime(format),
   logs: zhLogs(format),
@@ -119,5 +120,6 @@ export const zh: Messages = {
   codeView: zhCodeView(format),
   codeWarning: zhCodeWarning(format),
   lab: zhLab,
+  story: zhStory(format),
   ownText: zhScriptTests(format),
 }

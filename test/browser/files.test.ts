@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { inProject } from '../../scripts/project.mjs'
 import { en } from '../../src/locales/en.ts'
+import { measureIn } from '../../src/locales/measure.ts'
 import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -152,7 +153,7 @@ test('an unfinished sweep of 1.2.0 opens with all its runs, which the corrected 
   await drop(page, UNFINISHED_SWEEP)
   await expect(page.locator('.measure-count progress')).toHaveAttribute('value', '15')
   await expect(page.getByRole('button', { name: 'Continue' })).toBeDisabled()
-  await expect(page.getByRole('button', { name: en.measure.rerun })).toBeVisible()
+  await expect(page.getByRole('button', { name: measureIn(en).rerun })).toBeVisible()
 })
 
 test('an unfinished sweep of this edition continues with its runs, which gain the newer outcomes', async ({

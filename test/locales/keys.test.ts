@@ -7,10 +7,9 @@ import { experimentsIn } from '../../src/locales/experiments.ts'
 import { findingsIn } from '../../src/locales/findings.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
+import { measureIn } from '../../src/locales/measure.ts'
 import { ORIGINAL_TEXTS } from '../../src/locales/original.ts'
-import { storyIn } from '../../src/locales/story.ts'
 import { withTimeoutText } from '../../src/locales/timeout.ts'
-import { workingsIn } from '../../src/locales/workings.ts'
 
 const isTable = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -28,8 +27,7 @@ const allMessages = async (language) => ({
     challenges: CHALLENGE_TEXTS[language],
     findings: findingsIn(await loadMessages(language)),
     experiments: experimentsIn(await loadMessages(language)),
-    story: storyIn(await loadMessages(language)),
-    workings: workingsIn(await loadMessages(language)),
+    measure: measureIn(await loadMessages(language)),
     reference: CODE_REFERENCE[language],
     original: ORIGINAL_TEXTS[language],
   },

@@ -5,6 +5,7 @@ import { type Cell, CLUSTER, type SweepPlan } from '../../experiments/sweep/plan
 import type { Row } from '../../experiments/sweep/table.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
+import { measureIn } from '../../locales/measure.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import {
   LATENCY_MAX_TICKS,
@@ -53,7 +54,8 @@ export function plottedValue(
 }
 
 /** Returns an outcome's name, with its unit if one is given. */
-export function outcomeTitle(outcome: string, unit: Row['unit'] | undefined, { measure }: Messages): string {
+export function outcomeTitle(outcome: string, unit: Row['unit'] | undefined, t: Messages): string {
+  const measure = measureIn(t)
   const [name, label] = [measure.outcomes[outcome] ?? outcome, unit && measure.units[unit]]
   return label ? measure.valueAt(name, label) : name
 }
@@ -66,8 +68,8 @@ export function formatOutcome(unit: Row['unit'], value: number, { format }: Mess
 
 /** Formats a measured value that stands alone, and so needs its unit. */
 export function describeOutcome(unit: Row['unit'], value: number, t: Messages): string {
-  const [text, label] = [formatOutcome(unit, value, t), unit !== 'ms' && t.measure.units[unit]]
-  return label ? t.measure.valueAt(text, label) : text
+  const [text, label] = [formatOutcome(unit, value, t), unit !== 'ms' && measureIn(t).units[unit]]
+  return label ? measureIn(t).valueAt(text, label) : text
 }
 
 /** Describes the real system or the protocol, and the node count, where all cells share them. */
@@ -148,7 +150,7 @@ function describeChanges(
   }))
   return groups(facts, ({ scope }) => scope).map(([scope, alike]) => {
     const texts = alike.map(({ text }) => text).join(' · ')
-    return scope ? messages.measure.valueAt(scope, texts) : texts
+    return scope ? measureIn(messages).valueAt(scope, texts) : texts
   })
 }
 
@@ -173,7 +175,7 @@ function describeTimeouts(plan: SweepPlan, messages: Messages): string[] {
     return timeout && !isShown ? [{ ...cell, ...timeout }] : []
   })
   const { is } = messages.compare
-  const { valueAt } = messages.measure
+  const { valueAt } = measureIn(messages)
   const byLine = groups(cells, ({ line }) => line).flatMap(([line, inLine]) =>
     groups(inLine, ({ label }) => label).map(([label, own]) => {
       const values = groups(own, ({ value }) => value).map(([value, alike]) =>

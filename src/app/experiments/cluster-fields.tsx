@@ -1,5 +1,7 @@
 /** The fields of one cluster in the experiment form. A setting that an axis varies has none. */
+
 import { protocolName } from '../../locales/label.ts'
+import { measureIn } from '../../locales/measure.ts'
 import { isSteady, LOSS } from '../../sim/core/actions/steady-loss.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
@@ -40,7 +42,7 @@ interface Props {
 
 export function ClusterFields({ draft, original, name, registry, change }: Props) {
   const t = useMessages()
-  const { measure } = t
+  const measure = measureIn(t)
   const cluster = clusterOf(draft, name)
   const cells = draftCellsOf(draft, name, registry)
   const [cell] = cells

@@ -1,10 +1,12 @@
 /** Says why a measure does not apply to some protocols, and which one does. */
+
 import { groups } from 'd3'
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { measuresFor } from '../../experiments/sweep/measures.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import { protocolName } from '../../locales/label.ts'
+import { measureIn } from '../../locales/measure.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 
 /** Empty if the measure applies to all the protocols. */
@@ -15,7 +17,7 @@ export function describeUnsuited(measure: Measure, protocols: readonly Declarati
   const list = (some: readonly Declaration[]): string =>
     t.format.list([...new Set(some.map(({ name }) => protocolName(t.protocolNames, name)))])
   const others = groups(unsuited, (protocol) => measuresFor(protocol)[0]?.name).flatMap(([name, some]) =>
-    name ? text.instead(list(some), t.measure.names[name] ?? name) : [],
+    name ? text.instead(list(some), measureIn(t).names[name] ?? name) : [],
   )
   return [text.doesNotApply(list(unsuited)), text.needs[measure.name], ...others].join(t.steps.space)
 }

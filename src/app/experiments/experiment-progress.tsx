@@ -1,7 +1,9 @@
 /** The progress bar and controls of an experiment. */
+
 import { type ReactNode, useState } from 'react'
 import { haveOwnSeeds, missingOutcomes } from '../../experiments/sweep/block.ts'
 import { experimentsIn } from '../../locales/experiments.ts'
+import { measureIn } from '../../locales/measure.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
@@ -24,7 +26,9 @@ export function ExperimentProgress({ progress }: Props) {
   const page = usePage()
   const measurement = measurementOf(page)
   const { plan, text, done, state, storm, leftMs } = progress
-  const { measure, errors, spread } = useMessages()
+  const t = useMessages()
+  const { errors, spread } = t
+  const measure = measureIn(t)
   const all = runsOf(plan)
   const isRunning = state === 'running'
   const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
@@ -98,7 +102,9 @@ const LABEL_TAKEN_FROM: Readonly<Record<string, string>> = {
 /** Says how the results of an earlier version differ, and offers to bring them up to date. */
 export function OlderResultsNotice({ progress }: Props) {
   const measurement = measurementOf(usePage())
-  const { measure, format } = useMessages()
+  const t = useMessages()
+  const { format } = t
+  const measure = measureIn(t)
   const { plan, found, state, done } = progress
   const missing = missingOutcomes(plan, found)
   if (missing.length === 0 && canResume(progress)) return null
@@ -124,7 +130,7 @@ export function OlderResultsNotice({ progress }: Props) {
 /** Asks first, because this version cannot reproduce the runs. */
 function RunAgain({ runs, reason }: { readonly runs: number; readonly reason: string }) {
   const measurement = measurementOf(usePage())
-  const { measure } = useMessages()
+  const measure = measureIn(useMessages())
   const [isAsking, setAsking] = useState(false)
   return (
     <>

@@ -1,9 +1,11 @@
 /** The Experiments page: a list of questions, and for each the experiment that answers it. */
+
 import { useEffect, useMemo, useRef } from 'react'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { attempt, rootField } from '../../formats/field.ts'
 import { readWrittenPlan } from '../../formats/plan.ts'
 import { experimentsIn } from '../../locales/experiments.ts'
+import { measureIn } from '../../locales/measure.ts'
 import { withTimeoutText } from '../../locales/timeout.ts'
 import { useLiveValue, useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
@@ -81,7 +83,8 @@ interface QuestionListProps {
 
 function QuestionList({ latest, error }: QuestionListProps) {
   const t = withTimeoutText(useMessages())
-  const { pages, measure, timeout, logs, errors } = t
+  const { pages, timeout, logs, errors } = t
+  const measure = measureIn(t)
   const experiments = experimentsIn(t)
   const isListed = latest !== null && findReadyMadeQuestion(latest.text, QUESTIONS) !== undefined
   return (
@@ -136,7 +139,8 @@ function Experiment({ run, form, linked, question, progress }: ExperimentProps) 
   const page = usePage()
   const measurement = measurementOf(page)
   const t = withTimeoutText(useMessages())
-  const { errors, measure, timeout } = t
+  const { errors, timeout } = t
+  const measure = measureIn(t)
   const experiments = experimentsIn(t)
   const { registry } = run
   const scenario = useRun(run, (state) => state.scenario)
@@ -205,7 +209,9 @@ function Experiment({ run, form, linked, question, progress }: ExperimentProps) 
 
 /** The advice on timeouts, above the two forms that ask for it. */
 function TimeoutAdvice({ progress, cluster, start }: PlanFormProps & Pick<ExperimentProps, 'progress'>) {
-  const { measure, timeout } = withTimeoutText(useMessages())
+  const t = withTimeoutText(useMessages())
+  const { timeout } = t
+  const measure = measureIn(t)
   const { registry } = cluster
   const question = useStore(usePage().forms, (state) => state.question)
   const measured = progress?.plan ?? null

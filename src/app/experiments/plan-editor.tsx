@@ -1,6 +1,8 @@
 /** The experiment form on the page: which plan it holds, and the button that opens it. */
+
 import { type ReactNode, useMemo, useState } from 'react'
 import { experimentsIn } from '../../locales/experiments.ts'
+import { measureIn } from '../../locales/measure.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -19,7 +21,7 @@ interface Props extends Pick<PlanFormProps, 'start'> {
 /** Opens the form on a plan. It is open at first if it has changes that were not measured. */
 export function ChangeExperiment({ text, registry, start, children }: Props) {
   const { forms } = usePage()
-  const { measure } = useMessages()
+  const measure = measureIn(useMessages())
   const original = useMemo(() => planDraftOf(text), [text])
   const typed = useStore(forms, (state) => state.draft)
   const draft = typed?.origin === text ? typed.plan : original
@@ -60,7 +62,7 @@ export function ChangeExperiment({ text, registry, start, children }: Props) {
 export function NewExperiment({ cluster, start }: PlanFormProps) {
   const { forms } = usePage()
   const t = useMessages()
-  const { measure } = t
+  const measure = measureIn(t)
   const experiments = experimentsIn(t)
   const typed = useStore(forms, ({ draft }) => (draft?.origin === null ? draft.plan : null))
   const [kept] = useState(typed)

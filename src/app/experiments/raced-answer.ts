@@ -1,4 +1,5 @@
 /** Answers a race's question from many runs, in the race's own sentences and bars. */
+
 import { max, mean, min } from 'd3'
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { HEALTHY_ROUNDS } from '../../experiments/sweep/measure.ts'
@@ -15,6 +16,7 @@ import {
 } from '../../experiments/sweep/verdict.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
+import { measureIn } from '../../locales/measure.ts'
 import { compact } from '../../model/figures/figure.ts'
 import { type Answer, type Bar, type BarChart, describeWin, priceChart } from '../../model/race/answer.ts'
 import type { Costs, Price } from '../../model/race/costs.ts'
@@ -225,6 +227,6 @@ function describeEvents(results: Results, outcome: string, names: Both<string>, 
   if (counts.some((count) => count > trials / 2)) return []
   if (counts.every((count) => count === 0)) return [happenedIn([runs(0, 2 * trials)])]
   return [
-    happenedIn(counts.map((count, side) => t.measure.valueAt(runs(count, trials), names[side] as string))),
+    happenedIn(counts.map((count, side) => measureIn(t).valueAt(runs(count, trials), names[side] as string))),
   ]
 }

@@ -12,7 +12,7 @@ import type { MeasurementProgress } from './measurement.ts'
 
 /** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
 export function ResultDownloads({ progress }: { readonly progress: MeasurementProgress }) {
-  const { measure, recording } = useMessages()
+  const { share, downloads } = useMessages().recording
   const { plan, found, text, state } = progress
   const savePicture = (): void => {
     const results = document.querySelector('.measure-results')
@@ -20,8 +20,8 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
     if (picture) download('measured.svg', [picture], 'image/svg+xml')
   }
   return (
-    <SharePart heading={recording.share.file} isOpenAtFirst>
-      <p className="hint">{measure.planHint}</p>
+    <SharePart heading={share.file} isOpenAtFirst>
+      <p className="hint">{downloads.planHint}</p>
       <fieldset className="row" disabled={state === 'running'}>
         <button
           type="button"
@@ -29,7 +29,7 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
             download('measured.csv', [asCsv(sweepRows(plan, found), text, spreadsheetCsv)], 'text/csv')
           }
         >
-          {measure.csv}
+          {downloads.csv}
         </button>
         <button
           type="button"
@@ -41,13 +41,13 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
             )
           }
         >
-          {measure.results}
+          {downloads.results}
         </button>
         <button type="button" onClick={savePicture}>
-          {measure.picture}
+          {downloads.picture}
         </button>
         <button type="button" onClick={() => download('plan.json', [text], 'application/json')}>
-          {measure.json}
+          {downloads.json}
         </button>
       </fieldset>
     </SharePart>

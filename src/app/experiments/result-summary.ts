@@ -1,4 +1,5 @@
 /** The sentences that sum up a sweep's results. */
+
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
@@ -6,6 +7,7 @@ import { comparableRow, countsEvents, type Row, sweepRows } from '../../experime
 import { comparedCells, isClear, judgeCells } from '../../experiments/sweep/verdict.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
+import { measureIn } from '../../locales/measure.ts'
 import { SUSPECT } from '../../sim/core/members/belief.ts'
 import { declarationNamed } from '../../sim/protocols/registry.ts'
 import { cellLabel, cellsLabel, formatOutcome, outcomeTitle } from './axis-labels.ts'
@@ -54,7 +56,7 @@ export function summarizeResults(shown: ShownResults, t: Messages, answer?: stri
     const { happened, trials } = totalsOf(rows)
     const leftOut =
       happened > 0 && happened < trials
-        ? [t.measure.unfinished(trials - happened, trials, MAX_TRIAL_ROUNDS)]
+        ? [measureIn(t).unfinished(trials - happened, trials, MAX_TRIAL_ROUNDS)]
         : []
     if (name === outcome && answer) return [answer, ...leftOut].join(t.steps.space)
     const { sentences, namesOutcome } = describeVerdict(shown, rows, t)
@@ -68,7 +70,7 @@ export function summarizeResults(shown: ShownResults, t: Messages, answer?: stri
   const cells = plan.cells.filter((cell) => accused.some((row) => isSameCell(row, cell)))
   return [
     ...[outcome, ...companionsOf(shown, t)].map(paragraphOf),
-    ...(cells.length > 0 ? [t.measure.stayAccused(cellsLabel(plan, cells, t), Math.floor(share))] : []),
+    ...(cells.length > 0 ? [measureIn(t).stayAccused(cellsLabel(plan, cells, t), Math.floor(share))] : []),
     ...caveatsOf(shown, t),
   ]
 }
@@ -118,11 +120,11 @@ export function caveatsOf(shown: ShownResults, t: Messages): readonly string[] {
       plan.cells.some((other, at) => other.scenario.nodes === nodes && count < (counts[at] as number))
     )
   })
-  if (misleading.length > 0) return [t.measure.mayStayAccused(cellsLabel(plan, misleading, t))]
+  if (misleading.length > 0) return [measureIn(t).mayStayAccused(cellsLabel(plan, misleading, t))]
   const suspect = plan.cells.every(({ scenario }) =>
     declarationNamed(scenario.protocol)?.beliefs.includes(SUSPECT),
   )
-  return suspect ? [t.measure.suspicionsNotCounted] : []
+  return suspect ? [measureIn(t).suspicionsNotCounted] : []
 }
 
 /** The statistic to state, and its unit unless a title before it has that. */
@@ -139,7 +141,8 @@ function describeValues(
   t: Messages,
 ): readonly string[] {
   const { plan } = shown
-  const { measure, format } = t
+  const { format } = t
+  const measure = measureIn(t)
   const finished = rows.filter(({ happened }) => happened > 0)
   const sorted = [...finished].sort((a, b) => Number(a[centre]) - Number(b[centre]))
   const [lowest, highest] = [sorted[0], sorted.at(-1)]
@@ -186,7 +189,7 @@ function describeEvents(
   if (counts.every(({ row, count }) => count > row.happened / 2)) return []
   const texts = counts.map(({ row, count }) => {
     const text = runs(count, row.happened)
-    return rows.length > 1 ? t.measure.valueAt(text, cellLabel(shown.plan, row, t)) : text
+    return rows.length > 1 ? measureIn(t).valueAt(text, cellLabel(shown.plan, row, t)) : text
   })
   return [happenedIn(texts)]
 }
@@ -196,7 +199,7 @@ export function describeIntervals(plan: SweepPlan, rows: readonly Row[], t: Mess
   const intervals = rows.flatMap((row) => {
     if (row.low === null || row.high === null) return []
     const ends = new Set([row.low, row.high].map((end) => formatOutcome(row.unit, end, t)))
-    return t.measure.valueAt([...ends].join(' – '), cellLabel(plan, row, t))
+    return measureIn(t).valueAt([...ends].join(' – '), cellLabel(plan, row, t))
   })
   return rows.length <= MAX_LISTED ? t.format.list(intervals) : ''
 }

@@ -1,7 +1,9 @@
 /** The chart of a sweep's results. */
+
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import type { Messages } from '../../locales/index.ts'
+import { measureIn } from '../../locales/measure.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { type Axis, logAxisFromZero } from '../../ui/chart/layout.ts'
 import { type Point, type Series, seriesStyle } from '../../ui/chart/series.tsx'
@@ -65,7 +67,7 @@ export function acrossAxis(plan: SweepPlan, messages: Messages): { axis: Axis; x
       ticks,
       log,
       inset: 24,
-      title: log ? `${title}, ${messages.measure.logarithmic}` : title,
+      title: log ? `${title}, ${measureIn(messages).logarithmic}` : title,
       format: plotted[0]?.unit === 'ms' ? messages.format.exactSeconds : messages.format.number,
     }
     return { axis, xs }
@@ -75,7 +77,9 @@ export function acrossAxis(plan: SweepPlan, messages: Messages): { axis: Axis; x
   return { axis: { domain: [-0.5, values.length - 0.5], ticks: [...values.keys()], title, format }, xs }
 }
 
-function outcomeAxis(values: readonly number[], isTime: boolean, { format, measure }: Messages): Axis {
+function outcomeAxis(values: readonly number[], isTime: boolean, t: Messages): Axis {
+  const { format } = t
+  const measure = measureIn(t)
   const positive = values.filter((value) => value > 0)
   if (ratioOf(positive) >= LOG_RATIO.y) {
     const label = isTime ? format.duration : format.brief
@@ -95,7 +99,7 @@ function outcomeAxis(values: readonly number[], isTime: boolean, { format, measu
  */
 export function SweepChart({ plan, rows, dots, shownDots, expected, centre, width, heading, open }: Props) {
   const messages = useMessages()
-  const { measure } = messages
+  const measure = measureIn(messages)
   const { across, lines } = plan
   const { axis, xs } = acrossAxis(plan, messages)
   const unit = rows[0]?.unit ?? 'times'

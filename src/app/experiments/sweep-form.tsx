@@ -11,6 +11,7 @@ import {
   type SweepPlan,
 } from '../../experiments/sweep/plan.ts'
 import { protocolName } from '../../locales/label.ts'
+import { measureIn } from '../../locales/measure.ts'
 import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -60,7 +61,7 @@ const TRIALS = [20, 100, 400, 1000]
 /** The form for a plan: its clusters, its measure, its axes and the number of trials. */
 export function SweepForm({ draft, original, registry, change, start }: Props) {
   const t = useMessages()
-  const { measure } = t
+  const measure = measureIn(t)
   const context = useMemo(() => draftContextOf(draft, original, registry), [draft, original, registry])
   const [refused, setRefused] = useState<PlanDraft | null>(null)
   /** Returns the plan, or why it cannot be measured. */
@@ -168,10 +169,10 @@ function AxisFields({ context, axisKey, change }: AxisProps) {
   return (
     <div className="measure-axis">
       <LabelledSelect
-        label={t.measure[axisKey]}
+        label={measureIn(t)[axisKey]}
         options={[...(axisKey === 'lines' ? [''] : []), ...offeredAxes(context, axisKey)]}
         value={axis?.name ?? ''}
-        labelOf={(name) => (name === '' ? t.measure.oneLine : axisLabel(name, t))}
+        labelOf={(name) => (name === '' ? measureIn(t).oneLine : axisLabel(name, t))}
         change={choose}
       />
       {axis && (
@@ -203,7 +204,7 @@ function Values({ context, axis, change }: ValuesProps) {
     const spec =
       parameter?.kind === 'number' ? { ...parameter, timeBase: timeBaseIn(cell?.params ?? {}) } : {}
     return (
-      <Labelled label={t.measure.values}>
+      <Labelled label={measureIn(t).values}>
         {(id) => (
           <NumberListField
             id={id}
@@ -216,7 +217,7 @@ function Values({ context, axis, change }: ValuesProps) {
     )
   }
   return (
-    <fieldset className="measure-values" aria-label={t.measure.values}>
+    <fieldset className="measure-values" aria-label={measureIn(t).values}>
       {choices.map((choice) => (
         <label key={String(choice)} className="toggle">
           <input

@@ -1,4 +1,5 @@
 /** A sweep's results: the outcome selector, the chart, and the table with links to single runs. */
+
 import { useMemo, useState } from 'react'
 import type { BlockResult } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
@@ -6,6 +7,7 @@ import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import { comparedCells } from '../../experiments/sweep/verdict.ts'
 import { findingsIn } from '../../locales/findings.ts'
+import { measureIn } from '../../locales/measure.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useWidth } from '../../ui/hooks/use-width.ts'
@@ -86,7 +88,7 @@ function Findings({
 }: Props & Pick<SweepTableProps, 'found'>) {
   const page = usePage()
   const t = useMessages()
-  const { measure } = t
+  const measure = measureIn(t)
   const { plan, state } = progress
   const outcomes = shownOutcomes(plan, found)
   const [wantsDots, setShowsDots] = useState<boolean | null>(null)
@@ -223,7 +225,7 @@ interface SweepTableProps {
 /** The chart as a table, with links to each cell's median and highest run. */
 function SweepTable({ plan, found, rows, dots, accused, addressOf }: SweepTableProps) {
   const t = useMessages()
-  const { measure } = t
+  const measure = measureIn(t)
   const figureOf = (row: Row, value: number | null): string =>
     value === null ? '–' : formatOutcome(row.unit, value, t)
   const { inRuns, runs } = findingsIn(t)

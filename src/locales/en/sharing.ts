@@ -71,6 +71,15 @@ export const enSharing = (format: Format) => ({
     stopRecording: 'Stop recording and save',
     noVideo: 'This browser cannot record video.',
   },
+  /** An experiment's files. */
+  downloads: {
+    csv: 'Save as CSV',
+    results: 'Save as JSON',
+    picture: 'Save as SVG',
+    json: 'Save the plan',
+    planHint:
+      'The plan is in each of these files and in the link. It gives the same results everywhere, including a terminal: npm run -s lab -- sweep PLAN.json',
+  },
   animation: {
     heading: 'Animation for slides',
     help: 'The graph over a range of rounds, in 16:9. Your run stays where it is.',

@@ -68,6 +68,14 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
     stopRecording: '停止录制并保存',
     noVideo: '此浏览器不支持录制视频。',
   },
+  downloads: {
+    csv: '保存为 CSV',
+    results: '保存为 JSON',
+    picture: '保存为 SVG',
+    json: '保存测量计划',
+    planHint:
+      '每个文件和链接都带有测量计划。任何人用它都会得到相同的数值，在终端也一样：npm run -s lab -- sweep PLAN.json',
+  },
   animation: {
     heading: '幻灯片动画',
     help: '把一段轮次内的拓扑图导出为 16:9 的动画。当前运行不受影响。',

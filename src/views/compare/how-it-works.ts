@@ -1,7 +1,6 @@
 /** The line under a run's name, which says how the run works in what the question is about. */
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
-import { workingsIn } from '../../locales/workings.ts'
 import type { Subject } from '../../model/race/progress.ts'
 import { type Both, mapBoth } from '../../model/race/race.ts'
 import { isOriginalSystem } from '../../session/original-system.ts'
@@ -17,7 +16,7 @@ export function describeWorkings(
   registry: Registry,
   t: Messages,
 ): Both<string> {
-  const how = workingsIn(t)
+  const how = t.workings
   const setting = question.change?.name ?? ''
   return mapBoth(scenarios, (scenario) => {
     const { protocol, params, code } = scenario

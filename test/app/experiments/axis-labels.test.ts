@@ -8,6 +8,7 @@ import {
 import { acrossAxis } from '../../../src/app/experiments/sweep-chart.tsx'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { en } from '../../../src/locales/en.ts'
+import { measureIn } from '../../../src/locales/measure.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const inWords = (across: object): string => {
@@ -29,8 +30,8 @@ test('a measurement of one real system is called by its name', () => {
 })
 
 test('long durations are shown in minutes', () => {
-  expect(en.measure.left(90_400)).toMatch(/^about 91\ss left$/)
-  expect(en.measure.left(1_142_000)).toBe('about 20 minutes left')
+  expect(measureIn(en).left(90_400)).toMatch(/^about 91\ss left$/)
+  expect(measureIn(en).left(1_142_000)).toBe('about 20 minutes left')
 })
 
 test('an axis of ticks shows times, by the length of each cell’s tick', () => {

@@ -7,6 +7,7 @@ import { canResume, measurementOf } from '../../../src/app/experiments/measureme
 import { haveOwnSeeds } from '../../../src/experiments/sweep/block.ts'
 import { readResults } from '../../../src/experiments/sweep/results.ts'
 import { en } from '../../../src/locales/en.ts'
+import { measureIn } from '../../../src/locales/measure.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { openPage } from '../../support/page.ts'
@@ -36,7 +37,7 @@ test('the page shows results that did not vary the seed, says so, and adds nothi
   expect(open(found)).toMatchObject({
     state: 'done',
     found,
-    notice: expect.stringContaining(en.measure.sameTrials),
+    notice: expect.stringContaining(measureIn(en).sameTrials),
     canResume: false,
     isVaried: false,
   })

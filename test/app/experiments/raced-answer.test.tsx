@@ -1,4 +1,5 @@
 /** A race's experiment keeps its question, and answers as the race did. */
+
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { racedAnswerOf } from '../../../src/app/experiments/raced-answer.ts'
 import { racedPlanOf } from '../../../src/app/experiments/raced-plan.ts'
@@ -6,6 +7,7 @@ import { rowsOf, summarizeResults } from '../../../src/app/experiments/result-su
 import { SweepResults } from '../../../src/app/experiments/sweep-results.tsx'
 import { initialScenarioOf } from '../../../src/app/playground/controls/changes.ts'
 import { en } from '../../../src/locales/en.ts'
+import { measureIn } from '../../../src/locales/measure.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { readRace } from '../../../src/model/race/race.ts'
 import { withSettings } from '../../../src/session/commands/new-cluster.ts'
@@ -208,7 +210,7 @@ describe('the experiment', () => {
     for (const t of [en, zh]) {
       const markup = markupOf(<SweepResults progress={progress} registry={registry} raced={raced} />, t)
       expect(Object.keys(barsIn(markup))).toEqual([t.race.bars.titles.spread])
-      expect(plain(markup)).toContain(t.measure.complete)
+      expect(plain(markup)).toContain(measureIn(t).complete)
     }
   })
 

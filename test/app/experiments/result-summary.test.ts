@@ -1,4 +1,5 @@
 /** The sentences above an experiment's chart. */
+
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -23,6 +24,7 @@ import { toBlockResult } from '../../../src/experiments/sweep/block.ts'
 import { planText } from '../../../src/experiments/sweep/plan.ts'
 import { en as t } from '../../../src/locales/en.ts'
 import { findingsIn } from '../../../src/locales/findings.ts'
+import { measureIn } from '../../../src/locales/measure.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
 import { withValue } from '../../../src/sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
@@ -137,7 +139,7 @@ test.each([
 ])('%s of %s opens on %s, and names all its outcomes', (measure, protocol, first) => {
   const outcomes = shownOutcomes(planOf({ measure, scenario: { protocol }, across: FIVE_NODES }), [])
   expect(outcomes[0]).toBe(first)
-  for (const names of [t.measure.outcomes, findingsIn(t).claims])
+  for (const names of [measureIn(t).outcomes, findingsIn(t).claims])
     expect(Object.keys(names)).toEqual(expect.arrayContaining(outcomes))
 })
 
@@ -277,5 +279,5 @@ test('a rumour’s time comes with the nodes that it missed', () => {
 
 test('a comparison of SWIM’s settings says where its suspicions are counted', () => {
   const plan = { measure: 'weighing', scenario: { protocol: 'swim' }, across: FIVE_NODES, trials: 2 }
-  expect(summaryOf(sweep(plan)).at(-1)).toBe(t.measure.suspicionsNotCounted)
+  expect(summaryOf(sweep(plan)).at(-1)).toBe(measureIn(t).suspicionsNotCounted)
 })

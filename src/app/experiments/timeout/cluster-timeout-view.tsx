@@ -1,7 +1,9 @@
 /** The question for the timeout of the playground's cluster, and its answer. */
+
 import { useMemo } from 'react'
 import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../../experiments/sweep/measure.ts'
 import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
+import { measureIn } from '../../../locales/measure.ts'
 import { type TimeoutMessages, withTimeoutText } from '../../../locales/timeout.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
@@ -69,7 +71,8 @@ const LABELLED_WIDTH_PX = 600
 export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
   const page = usePage()
   const t = withTimeoutText(useMessages())
-  const { measure, format } = t
+  const { format } = t
+  const measure = measureIn(t)
   const { own } = t.timeout
   const { plan, found, state } = progress
   const [ref, width] = useWidth<HTMLDivElement>()

@@ -1,4 +1,5 @@
 /** The advisor's form: the operator's configuration and cluster. */
+
 import { useId, useState } from 'react'
 import {
   CONDITION_RANGES,
@@ -13,6 +14,7 @@ import { planText, readPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
 import { type Config, NO_CONFIG, needsNaming, productName, settingsOf } from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
+import { measureIn } from '../../../locales/measure.ts'
 import { withTimeoutText } from '../../../locales/timeout.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
@@ -30,7 +32,8 @@ const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
 export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
   const page = usePage()
   const messages = withTimeoutText(useMessages())
-  const { measure, timeout } = messages
+  const { timeout } = messages
+  const measure = measureIn(messages)
   const id = useId()
   const question = useStore(page.forms, (typed) => typed.question) ?? DEFAULT_QUESTION
   const pasted = useStore(page.forms, (typed) => typed.pasted)
