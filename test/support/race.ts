@@ -28,7 +28,7 @@ export function showComparison(run) {
     vi.spyOn(painters, 'addPainter'),
   ]
   const manager = comparisonManagerOf(run)
-  const release = manager.retain()
+  let release = manager.retain()
   // Other tests of this thread may have left painters of their own.
   const [poll] = spies[1].mock.lastCall
   spies[1].mockRestore()
@@ -58,7 +58,12 @@ export function showComparison(run) {
     }
     throw new Error('the comparison does not come to rest')
   }
-  return { manager, playOut }
+  /** Unmounts the comparison and mounts it again, as leaving its view and coming back does. */
+  function remount() {
+    release()
+    release = manager.retain()
+  }
+  return { manager, playOut, poll, remount }
 }
 
 /** The experiment that Measure over many runs opens; null if the button is absent. */

@@ -63,6 +63,8 @@ function createManager(run: Run): ComparisonManager {
     opened?.end()
     opened = null
     target = null
+    // A closed run may never finish its update.
+    isUpdating = false
   }
   const open = (scenario: Scenario): Run => {
     close()
@@ -74,9 +76,10 @@ function createManager(run: Run): ComparisonManager {
   const update = async (current: ComparisonRun, scenario: Scenario): Promise<void> => {
     isUpdating = true
     const isUpdated = await current.switchScenario(scenario)
+    if (opened !== current) return
     isUpdating = false
     requestPaint()
-    if (!isUpdated && opened === current) store.set({ otherRun: open(scenario) })
+    if (!isUpdated) store.set({ otherRun: open(scenario) })
   }
   const change = (): void => {
     const { scenario } = run.store.get()

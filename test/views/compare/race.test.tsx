@@ -15,6 +15,7 @@ import { describeCost } from '../../../src/model/race/price.ts'
 import { readRace } from '../../../src/model/race/race.ts'
 import { formedTickOf } from '../../../src/session/commands/new-cluster.ts'
 import { comparisonOf, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
+import { openComparisonRun } from '../../../src/session/comparison/comparison-run.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
 import { followedIn } from '../../../src/session/topic/followed.ts'
 import { ABSENT, isFailed, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
@@ -568,6 +569,20 @@ test('a program’s comparison starts nothing, and its playback does not pause',
   await compareWithScenario(run, { ...scenario, params: { ...scenario.params, tFailMs: 1000 } })
   await playOut()
   expect([run.frame.tick, run.store.get().scenario]).toEqual([0, scenario])
+  run.player.playThrough()
+  await playOut(40)
+  expect(run.frame.tick).toBe(400)
+})
+
+test('playback goes on after the view is left while the comparison run is being recomputed', async () => {
+  const { run, manager, playOut, poll, remount } = await ask(OPENING, { name: 'tFailMs', value: 1000 })
+  await playOut()
+  // A run whose workers are terminated never answers.
+  openComparisonRun.mock.results.at(-1).value.switchScenario = () => new Promise(() => {})
+  await run.act({ kind: 'kill', node: 7 })
+  poll()
+  expect(manager.isUpdating).toBe(true)
+  remount()
   run.player.playThrough()
   await playOut(40)
   expect(run.frame.tick).toBe(400)
