@@ -14,7 +14,7 @@ export interface Format {
   roughly(ms: number): string
   /** Like `roughly`, but not rounded, for a result that must add up with the figures beside it. */
   precisely(ms: number): string
-  /** Like `roughly`, but rounded up, and never zero: a timer that has not fired has time left. */
+  /** Like `roughly`, but rounded up, so that it reads zero only when the time has run out. */
   countdown(ms: number): string
   /** Seconds with up to three decimals. */
   exactSeconds(ms: number): string
@@ -54,7 +54,7 @@ export function createFormat(tag: string): Format {
     seconds: (ms) => seconds(ms / 1000),
     roughly: (ms) => roughly(ms / 1000),
     precisely: (ms) => precisely(ms / 1000),
-    countdown: (ms) => roughly(Math.max(1, Math.ceil(ms / 100)) / 10),
+    countdown: (ms) => roughly(Math.ceil(ms / 100) / 10),
     exactSeconds: (ms) => exactly(ms / 1000),
     duration: (ms) => (ms < 1000 ? milliseconds(ms) : exactly(ms / 1000)),
     longDuration: (ms) =>

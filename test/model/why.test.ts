@@ -269,6 +269,16 @@ test('a node presumes the member dead when its last sentence said that it would'
   expect(beliefs).toEqual([LIVE, STALE])
 })
 
+test('once the time has run out, the list says zero and the last sentence gives no time', async () => {
+  const run = await openAt(150, { seed: 21, actions: [kill(80, 9)] })
+  const { belief, leftMs } = readMemberLists(run, en).row(7, 9)
+  expect([belief, leftMs]).toEqual([LIVE, 0])
+  expect(en.format.countdown(leftMs)).toBe('0.0\u00a0s')
+  expect((await wordsOf(run, 7)).at(-1)).toBe(
+    '- now: Unless a newer timestamp arrives, n7 will presume n9 dead.',
+  )
+})
+
 test('a suspicion becomes a verdict no later than its last sentence said', async () => {
   const run = await openAt(0, { ...SWIM, actions: [kill(240)] })
   let suspicions = 0

@@ -143,6 +143,7 @@ function describeTimeout({ run, t, member }: Source, cause: Cause & { kind: 'tim
   return isSinceStamp ? reasons.noHeartbeat(wait) : reasons.waited(node, wait)
 }
 
+/** A shorter time would be rounded to "0.00 s". */
 const MIN_SHOWN_MS = 5
 
 /** Says what is still open, or that the trace does not show the cause. */

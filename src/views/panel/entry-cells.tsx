@@ -128,10 +128,10 @@ function State({ row, wrong, detectsFailures, isSelf }: CellsProps) {
         <span style={{ transform: `scaleX(${left})` }} />
       </span>
       <span className="unseen">{state}</span>
-      {/* Rounded up, as on the graph: a timer that has not fired has time left. */}
+      {/* Rounded up, as on the graph, so that it reads zero only when the time has run out. */}
       {leftMs !== null && (
         <span className="left" translate="no">
-          {` ${format.seconds(Math.max(1, Math.ceil(leftMs / 10)) * 10)}`}
+          {` ${format.seconds(Math.ceil(leftMs / 10) * 10)}`}
         </span>
       )}
     </span>
