@@ -17,16 +17,18 @@ function falsePositivesNear({ trace }: Run, member: number, tick: number): Verdi
 }
 
 /**
- * Picks a false positive that is marked in the focus member's chart, if possible one that has ended. The chart marks
- * one node's only, so another node's about the same member comes next, and then the latest about any member.
+ * Picks a false positive about the focus member, if possible one that has ended. Those marked in the chart come first,
+ * but the chart follows only one node. If no node has accused the member lately, it picks the latest about any member.
  */
 export function pickFalsePositive(run: Run, t: Messages): Verdict | null {
   const marks = markedFalsePositives(run, t)
   const { tick: now } = run.frame
-  const recent = falsePositivesNear(run, topicOf(run).member, now).filter(({ tick }) => tick < now)
-  const candidates = marks.length > 0 ? marks : recent
-  const marked = candidates.find(({ endTick }) => endTick !== null) ?? candidates[0]
-  const picked = marked ?? falsePositivesAt(run.trace, now)?.latest
+  const candidates =
+    marks.length > 0
+      ? marks
+      : falsePositivesNear(run, topicOf(run).member, now).filter(({ tick }) => tick < now)
+  const aboutMember = candidates.find(({ endTick }) => endTick !== null) ?? candidates[0]
+  const picked = aboutMember ?? falsePositivesAt(run.trace, now)?.latest
   if (!picked) return null
   const nearby = falsePositivesNear(run, picked.member, picked.tick)
   return nearby.find(({ tick, observer }) => tick === picked.tick && observer === picked.observer) ?? null
