@@ -46,7 +46,7 @@ export function TopicSection({ run: handle, isExpanded }: Props) {
     hasFigures && hasBeliefChart(run, t) && <RunBeliefChart run={run} node={member} />
   )
   const { guide, timeout } = usePage()
-  const isGuided = useStore(guide, ({ needsRoom }) => needsRoom)
+  const guideNeedsRoom = useStore(guide, ({ needsRoom }) => needsRoom)
   const isLow = useMedia(PHONE) && !isExpanded
   const isHeld = useStore(timeout, (state) => state.isHeld)
   const explained = useStore(observerChoiceOf(run.viewState), () => explainedObserverOf(run))
@@ -62,7 +62,13 @@ export function TopicSection({ run: handle, isExpanded }: Props) {
         </h2>
       )}
       {observer !== null && (
-        <WhyBlock run={run} observer={observer} member={member} isBrief={isGuided || isLow} isHeld={isHeld} />
+        <WhyBlock
+          run={run}
+          observer={observer}
+          member={member}
+          isBrief={guideNeedsRoom || isLow}
+          isHeld={isHeld}
+        />
       )}
       {hasFigures && <TradeOffFigures run={run} chart={chart} isChartFirst={observer !== null} />}
       {kind === 'update' && <FollowPanel run={run} />}

@@ -20,7 +20,7 @@ export interface GuideState {
   readonly hasConcluded: boolean
   /** Whether the prompt needs the age chart, even while an update is followed. */
   readonly hasChart: boolean
-  /** Whether the prompt and the chart leave room for only one sentence about a node's belief. */
+  /** Whether the guide leaves room for only the last sentence about a node's belief. */
   readonly needsRoom: boolean
   /** The last moment that fitted the guide, to return to after the user has left its path. */
   readonly lastOnPath: {
