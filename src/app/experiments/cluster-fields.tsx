@@ -1,5 +1,4 @@
 /** The fields of one cluster in the experiment form. A setting that an axis varies has none. */
-
 import { protocolName } from '../../locales/label.ts'
 import { measureIn } from '../../locales/measure.ts'
 import { isSteady, LOSS } from '../../sim/core/actions/steady-loss.ts'

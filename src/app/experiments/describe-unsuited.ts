@@ -1,5 +1,4 @@
 /** Says why a measure does not apply to some protocols, and which one does. */
-
 import { groups } from 'd3'
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { measuresFor } from '../../experiments/sweep/measures.ts'

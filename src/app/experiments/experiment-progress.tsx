@@ -1,5 +1,4 @@
 /** The progress bar and controls of an experiment. */
-
 import { type ReactNode, useState } from 'react'
 import { haveOwnSeeds, missingOutcomes } from '../../experiments/sweep/block.ts'
 import { experimentsIn } from '../../locales/experiments.ts'

@@ -1,5 +1,4 @@
 /** The Experiments page: a list of questions, and for each the experiment that answers it. */
-
 import { useEffect, useMemo, useRef } from 'react'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { attempt, rootField } from '../../formats/field.ts'

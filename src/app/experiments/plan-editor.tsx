@@ -1,5 +1,4 @@
 /** The experiment form on the page: which plan it holds, and the button that opens it. */
-
 import { type ReactNode, useMemo, useState } from 'react'
 import { experimentsIn } from '../../locales/experiments.ts'
 import { measureIn } from '../../locales/measure.ts'

@@ -1,5 +1,4 @@
 /** Answers a race's question from many runs, in the race's own sentences and bars. */
-
 import { max, mean, min } from 'd3'
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { HEALTHY_ROUNDS } from '../../experiments/sweep/measure.ts'

@@ -1,5 +1,4 @@
 /** The sentences that sum up a sweep's results. */
-
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'

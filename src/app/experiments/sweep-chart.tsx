@@ -1,5 +1,4 @@
 /** The chart of a sweep's results. */
-
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import type { Messages } from '../../locales/index.ts'

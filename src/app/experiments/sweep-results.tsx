@@ -1,5 +1,4 @@
 /** A sweep's results: the outcome selector, the chart, and the table with links to single runs. */
-
 import { useMemo, useState } from 'react'
 import type { BlockResult } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'

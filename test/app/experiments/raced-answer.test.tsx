@@ -1,5 +1,4 @@
 /** A race's experiment keeps its question, and answers as the race did. */
-
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { racedAnswerOf } from '../../../src/app/experiments/raced-answer.ts'
 import { racedPlanOf } from '../../../src/app/experiments/raced-plan.ts'

@@ -1,5 +1,4 @@
 /** The sentences above an experiment's chart. */
-
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,5 +1,4 @@
 /** The question for the timeout of the playground's cluster, and its answer. */
-
 import { useMemo } from 'react'
 import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../../experiments/sweep/measure.ts'
 import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'

@@ -1,5 +1,4 @@
 /** The advisor's form: the operator's configuration and cluster. */
-
 import { useId, useState } from 'react'
 import {
   CONDITION_RANGES,
