@@ -71,3 +71,17 @@ test('a printed legend is whole, and does not refer to the panel', async ({ page
     )
   expect(edges.filter((x) => x < 0 || x > 720)).toEqual([])
 })
+
+test('the timeout’s handle keeps the focus when the sentences appear', async ({ page }) => {
+  await openPage(
+    page,
+    `/#run=${btoa(JSON.stringify({ scenario: { nodes: 12, params: { exchange: 'push-pull', tFailMs: 2000 } }, tick: 120, selected: 3 }))}`,
+  )
+  const handle = page.locator('.age-chart .knob input')
+  await handle.focus()
+  await expect(page.locator('.why')).toHaveCount(0)
+  await call(page, 'act', { kind: 'kill', node: 3 })
+  await call(page, 'step', 1)
+  await expect(page.locator('.why')).toBeVisible()
+  await expect(handle).toBeFocused()
+})

@@ -1,6 +1,6 @@
 /** The detection time and the false positives, each with its value before the last change of a setting. */
 
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { noteOnDetection } from '../../../model/figures/detection.ts'
 import { compact } from '../../../model/figures/figure.ts'
 import { lessonFigures, panelFigures } from '../../../model/figures/panel.ts'
@@ -50,14 +50,19 @@ export function TradeOffFigures({ run: handle, isInLesson, chart, isChartFirst }
     change,
   ])
   const isIdle = before === null && detection === null && givenUp + suspected === 0
-  return (
-    <>
-      {isChartFirst && chart}
+  // The keys keep the chart mounted, and its handle focused, when the order changes.
+  const chartPart = <Fragment key="chart">{chart}</Fragment>
+  const figurePart = (
+    <Fragment key="figure">
       <div className="trade-off" data-hold={isInLesson} data-idle={isIdle || undefined}>
         <FigureList as="dl" figures={large} />
       </div>
       {isOnlySuspected && <p className="figure-notes">{t.controls.figures.notAVerdict}</p>}
-      {!isChartFirst && chart}
+    </Fragment>
+  )
+  return (
+    <>
+      {isChartFirst ? [chartPart, figurePart] : [figurePart, chartPart]}
       {small.length > 0 && (
         <div className="small-figure">
           <FigureList as="dl" figures={small} />
