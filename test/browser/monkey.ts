@@ -1,7 +1,7 @@
 /** A monkey tester: seeded random key presses, clicks, drags, scrolls and touches anywhere on the page. */
 import type { CDPSession, Page } from '@playwright/test'
 import { createRng, type Rng } from '../../src/sim/core/math/rng.ts'
-import { showPage } from './controls.ts'
+import { showPage, showView } from './controls.ts'
 
 export interface Monkey {
   /** Performs the event with this number. The same number always attempts the same event. */
@@ -126,7 +126,7 @@ export function createMonkey(page: Page, touch: CDPSession, seed: number): Monke
   return {
     async stroll(number) {
       const rng = rngOf(number, 'stroll')
-      await page.locator('#tab-graph').click()
+      await showView(page, 'graph')
       for (let i = 0; i < STROLL_STRIKES; i++) await strike(rng)
       for (let i = 0; i < STROLL_ROUNDS; i++) await page.keyboard.press('PageDown')
     },
