@@ -8,6 +8,7 @@ import type { RunProps } from '../session/session.ts'
 import { spreadsRumour } from '../session/topic/followed.ts'
 import { visitOf } from '../session/visits.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
+import { offerFocus } from '../ui/focus.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
 import { DialogLoading } from '../ui/overlays/dialog.tsx'
@@ -88,7 +89,7 @@ export function App({ run }: RunProps) {
   const content = useRef<HTMLElement>(null)
   useEffect(() => {
     if (navigations === 0) return
-    if (page.route.get().page === 'playground') main.current?.focus({ preventScroll: true })
+    if (page.route.get().page === 'playground') offerFocus(main.current)
     // Pausing also cancels a seek, which may be restoring the user's position.
     else if (run.controls.store.get().playing) run.controls.pause()
   }, [page, run, navigations])

@@ -1,6 +1,7 @@
 /** The parts that the Lessons and Experiments pages share: their frame, their cards and the document's title. */
 import './content-page.css'
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react'
+import { offerFocus } from '../ui/focus.ts'
 import { useMessages } from '../ui/messages.ts'
 import { usePage } from './page.ts'
 import type { PAGES, Route } from './route.ts'
@@ -31,7 +32,7 @@ export function ContentPage({ heading, parent, children }: Props) {
   const start = useRef<HTMLHeadingElement>(null)
   useDocumentTitle(heading)
   useEffect(() => {
-    if (page.route.get().navigations > 0) start.current?.focus({ preventScroll: true })
+    if (page.route.get().navigations > 0) offerFocus(start.current)
   }, [page])
   return (
     <div className="content">

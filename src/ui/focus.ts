@@ -18,9 +18,19 @@ interface Place {
 /** The control that was handed the focus, until the focus moves again. */
 let standIn: Element | null = null
 
+/** Whether the page is on its own, or the reader is using its frame. Otherwise the focus and the scrolling are the host's. */
+export function isInUse(): boolean {
+  return parent === window || document.hasFocus()
+}
+
+/** Moves the focus without a click or a key to ask for it. It never takes the focus from a host page. */
+export function offerFocus(element: HTMLElement | null | undefined): void {
+  if (isInUse()) element?.focus({ preventScroll: true })
+}
+
 /** Whether the user's control has gone, so that lazily loaded content may take the focus without stealing it. */
 export function isFocusUnclaimed(): boolean {
-  return document.activeElement === document.body || document.activeElement === standIn
+  return isInUse() && (document.activeElement === document.body || document.activeElement === standIn)
 }
 
 /** Watches the focus for as long as the page lives. */

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { Icon } from '../../ui/icon.tsx'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { scrollToElement } from '../../ui/scroll.ts'
 
 /** Clears the fade above the sticky buttons. */
 const GAP_PX = 32
@@ -29,7 +30,7 @@ export function bringIntoView(element: Element | null | undefined): void {
     .filter((one) => getComputedStyle(one).position === 'sticky')
     .reduce((height, one) => height + one.offsetHeight, GAP_PX)
   element.style.scrollMarginBottom = `${covered}px`
-  element.scrollIntoView({ block: 'nearest' })
+  scrollToElement(element, 'nearest')
 }
 
 /** Belongs in the sticky footer. It shows while the footer covers part of what comes before it, and scrolls there. */

@@ -8,6 +8,7 @@ import { useRun, useViewState } from '../../model/use-run.ts'
 import { useStored } from '../../model/use-stored.ts'
 import type { RunProps } from '../../session/session.ts'
 import { CopyButton } from '../../ui/controls/copy-button.tsx'
+import { offerFocus } from '../../ui/focus.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
@@ -255,7 +256,7 @@ function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) 
   useEffect(() => {
     // A screen reader has read the card already, and may not read it again for the explanation.
     const target = card.current?.querySelector<HTMLElement>('.lesson-why[tabindex]') ?? card.current
-    target?.focus({ preventScroll: true })
+    offerFocus(target)
     const find = (selectors: string) => card.current?.querySelector(selectors)
     const ending = find('.next-steps .prime, .next-steps .lesson-why, .lesson-stop .lesson-why')
     if (ending) return readFrom(ending, ending)

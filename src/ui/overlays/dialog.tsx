@@ -1,6 +1,7 @@
 /** A modal dialog, centred or anchored at a point, and its loading placeholder. */
 import { type MouseEvent, type ReactNode, useEffect, useId, useLayoutEffect, useRef } from 'react'
 import { RoundButton } from '../controls/round-button.tsx'
+import { isInUse } from '../focus.ts'
 import { useMessages } from '../messages.ts'
 import { keepBeside } from './floating.ts'
 import './dialog.css'
@@ -28,8 +29,11 @@ export function Dialog({ heading, open, children, className, at = null, close }:
     // Focus the dialog itself: some browsers would show a focus ring on its first button even for mouse
     // users.
     dialog.autofocus = true
+    // A link can open a dialog in a frame. While it is inert, opening it leaves the focus with the host page.
+    dialog.inert = !isInUse()
     if (open) dialog.showModal()
     else dialog.close()
+    dialog.inert = false
   }, [open])
   useLayoutEffect(() => {
     if (!ref.current || !open || at === null) return

@@ -2,8 +2,10 @@
 import './course.css'
 import { type ReactNode, useEffect } from 'react'
 import { CHAPTERS, type Chapter } from '../../../lessons/registry.ts'
+import { offerFocus } from '../../../ui/focus.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { scrollToElement } from '../../../ui/scroll.ts'
 import { usePage } from '../../page.ts'
 import type { Route } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
@@ -29,8 +31,8 @@ export function useScrollToPlace(isReady = true): void {
 
 function scrollToPlace(at: string): void {
   const target = document.getElementById(place(at).id)
-  target?.scrollIntoView()
-  target?.focus({ preventScroll: true })
+  scrollToElement(target)
+  offerFocus(target)
 }
 
 interface ContentsProps {

@@ -9,6 +9,7 @@ import { sameScenario } from '../../../sim/core/same-scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { PHONE_UPRIGHT } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { scrollToElement } from '../../../ui/scroll.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
 import { usePage } from '../../page.ts'
 import { BackButton } from './back-button.tsx'
@@ -98,7 +99,7 @@ function showBelowEditor(reason: HTMLElement): void {
   if (!matchMedia(PHONE_UPRIGHT).matches) return
   const card = reason.parentElement
   const first = card?.querySelector('.story-summary') ?? reason
-  first.scrollIntoView()
-  card?.querySelector('[data-deciding]')?.scrollIntoView({ block: 'nearest' })
-  document.querySelector('.edit-pane')?.scrollIntoView()
+  scrollToElement(first)
+  scrollToElement(card?.querySelector('[data-deciding]'), 'nearest')
+  scrollToElement(document.querySelector('.edit-pane'))
 }
