@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import manifest from '../../package.json' with { type: 'json' }
 import { call, expect, openPage, test } from './fixture.ts'
+import { waitForLayout } from './frames.ts'
 
 const linkTo = (said: object) => `/#run=${Buffer.from(JSON.stringify(said)).toString('base64url')}`
 
@@ -203,4 +204,62 @@ test('a presentation’s stage keeps its height when playback falls behind', asy
     pace.append(Object.assign(document.createElement('small'), { textContent: 'reaches 1.4 rounds/s' }))
   })
   expect(await page.locator('main').boundingBox()).toEqual(before)
+})
+
+test('Up and Down step a presentation, also after a click on a control that has a use for them', async ({
+  page,
+}) => {
+  await openPage(page, linkTo({ scenario: { nodes: 5 }, present: true }))
+  const menu = page.locator('.control-bar select').first()
+  const slider = page.locator('[data-setting="tFailMs"] input')
+  const round = page.locator('.position b')
+  await page.keyboard.press('ArrowDown')
+  await expect(round).toHaveText('round 1')
+  for (const control of [menu, slider]) {
+    const value = await control.inputValue()
+    // A real click would open the menu, or move the slider.
+    await control.dispatchEvent('mousedown')
+    await control.focus()
+    await page.keyboard.press('ArrowDown')
+    await expect(round).toHaveText('round 2')
+    await page.keyboard.press('ArrowUp')
+    await expect(round).toHaveText('round 1')
+    await expect(control).toHaveValue(value)
+  }
+
+  // A keyboard user still adjusts the control.
+  const timeout = await slider.inputValue()
+  await page.keyboard.press('Shift+Tab')
+  await slider.focus()
+  await page.keyboard.press('ArrowUp')
+  await expect(slider).not.toHaveValue(timeout)
+  await expect(round).toHaveText('round 1')
+})
+
+test('a zoomed graph keeps its middle when the window changes', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 600 })
+  await openPage(page)
+  await call(page, 'step', 12)
+  await call(page, 'select', 3)
+  for (let step = 0; step < 3; step++) await page.keyboard.press('i')
+  const distanceFromMiddle = () =>
+    page.locator('.graph').evaluate((graph) => {
+      const [whole, node] = [graph, graph.querySelector('[data-node="3"]')].map((one) =>
+        one.getBoundingClientRect(),
+      )
+      const apart = (start, length) => node[start] + node[length] / 2 - whole[start] - whole[length] / 2
+      return Math.hypot(apart('x', 'width'), apart('y', 'height'))
+    })
+  await expect.poll(distanceFromMiddle).toBeLessThan(30)
+  for (const size of [
+    { width: 1920, height: 1080 },
+    { width: 1280, height: 720 },
+  ]) {
+    await page.setViewportSize(size)
+    await waitForLayout(page)
+    expect(await distanceFromMiddle(), `${size.width}`).toBeLessThan(60)
+  }
+  await page.keyboard.press('p')
+  await waitForLayout(page)
+  expect(await distanceFromMiddle(), 'presented').toBeLessThan(60)
 })

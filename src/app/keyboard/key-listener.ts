@@ -2,18 +2,21 @@
  * Listens for keys, names them across layouts, and decides whether the page or the focused element gets each.
  */
 
+/** Whether the focus was last moved by a click, and not by Tab. */
+let clicked = false
+
 /**
  * Listens for keys on the window. `commandOf` returns a key's command, or null. Returns a function that stops listening.
  */
 export function addKeyListener(
   commandOf: (event: KeyboardEvent, key: string) => (() => void) | null,
 ): () => void {
-  let clicked = false
   let taken: string | null = null
   const handle = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {
     const key = keyName(event)
     const hasAlt = event.altKey && !isTypedWithAlt(event)
-    const command = event.defaultPrevented || hasAlt || !isTaken(key) ? null : commandOf(event, key)
+    const command =
+      event.defaultPrevented || hasAlt || !isTaken(key) ? null : commandOf(event, clickerKeyOf(event) ?? key)
     if (command === null) return
     event.preventDefault()
     event.stopPropagation()
@@ -30,7 +33,7 @@ export function addKeyListener(
     'keydown',
     (event) => {
       if (event.key === 'Tab') clicked = false
-      handle(event, (key) => isForPage(event, key, clicked))
+      handle(event, (key) => isForPage(event, key))
     },
     capturing,
   )
@@ -74,6 +77,17 @@ export function keyName({
 /** A presenter's clicker sends these. The presenter is far from the screen and cannot see the focus. */
 const CLICKER = /^Page(Up|Down)$/
 
+const PAGE_KEYS_BY_ARROW: Readonly<Record<string, string>> = { ArrowDown: 'PageDown', ArrowUp: 'PageUp' }
+
+/** Some clickers send Up and Down instead. Returns the Page key that one of those stands for in a presentation. */
+function clickerKeyOf({ key, shiftKey, isComposing }: KeyboardEvent): string | undefined {
+  return isPresenting() && !shiftKey && !isComposing ? PAGE_KEYS_BY_ARROW[key] : undefined
+}
+
+function isPresenting(): boolean {
+  return document.documentElement.dataset.present === 'true'
+}
+
 /** In an open lesson, the clicker steps through the lesson. */
 const LESSON_STEPPER = '[data-led]'
 
@@ -96,7 +110,7 @@ const NATIVE: readonly (readonly [selector: string, keys: RegExp])[] = [
  * Whether the page takes a key before the focused element sees it. After a click, keys still control the run; only
  * Tab hands them to an element.
  */
-function isForPage(event: KeyboardEvent, key: string, clicked: boolean): boolean {
+function isForPage(event: KeyboardEvent, key: string): boolean {
   if (isDialogOpen()) return false
   if (lessonStepOf(event) !== 0 && document.querySelector(LESSON_STEPPER) !== null) return false
   return CLICKER.test(key) || (clicked && isFreeAfterClick(event, key))
@@ -108,19 +122,22 @@ export function lessonStepOf(event: KeyboardEvent): number {
   if (isDialogOpen() || shiftKey || altKey || ctrlKey || metaKey) return 0
   const isArrow =
     key.startsWith('Arrow') &&
-    document.documentElement.dataset.present === 'true' &&
+    isPresenting() &&
     !isHandledByFocus(event, key) &&
     !(target instanceof Element && target.closest(NAVIGABLE))
-  if (!isArrow && !CLICKER.test(key)) return 0
+  const isUpOrDown = clickerKeyOf(event) !== undefined && clicked && isFreeAfterClick(event, key)
+  if (!isArrow && !isUpOrDown && !CLICKER.test(key)) return 0
   return /Down|Right/.test(key) ? 1 : -1
 }
 
 /** Whether the clicked element has no use for a key. */
-function isFreeAfterClick({ target, shiftKey }: KeyboardEvent, key: string): boolean {
+function isFreeAfterClick(event: KeyboardEvent, key: string): boolean {
+  const { target, shiftKey } = event
   // Escape closes whatever opened last, and Shift with an arrow moves the clicked element.
   if (key === 'Escape' || (shiftKey && key.startsWith('Arrow'))) return false
   const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null
-  return !isIn(TEXT_INPUT) && !(NAVIGATION_KEYS.test(key) && isIn(NAVIGABLE))
+  if (isIn(TEXT_INPUT)) return false
+  return clickerKeyOf(event) !== undefined || !(NAVIGATION_KEYS.test(key) && isIn(NAVIGABLE))
 }
 
 /** Presentation mode can be toggled in a dialog too. */

@@ -1,14 +1,15 @@
 /** Zooming and panning by wheel, pinch, drag and keys. */
 
 import { zoom as createZoom, select, type ZoomTransform, zoomIdentity, zoomTransform } from 'd3'
-import { type RefObject, useEffect, useMemo, useState } from 'react'
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { watchPart } from '../../session/store.ts'
 import { canScroll } from '../../ui/can-scroll.ts'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
-import { useVisible } from '../../ui/painters.ts'
+import { usePainter, useVisible } from '../../ui/painters.ts'
 import { useShell } from '../shell.ts'
-import { NO_ZOOM } from './layout/projection.ts'
+import { NO_ZOOM, project, unproject, type Viewport } from './layout/projection.ts'
 import type { GraphRenderer } from './renderer.ts'
+import type { SceneInput } from './scene-input.ts'
 
 /** One press of a key or button zooms by this factor. */
 export const ZOOM_STEP = 1.6
@@ -88,16 +89,23 @@ export function useZoom(
     target.on('wheel.pinch', (event: WheelEvent) => event.ctrlKey && event.preventDefault(), {
       passive: false,
     })
-    // Apply the pan limits again after a resize. Skip a hidden graph: its size is zero, which would reset the
-    // pan.
-    const sizes = new ResizeObserver(() => element.clientWidth > 0 && stage.current && control.by(1))
-    sizes.observe(element)
     return () => {
       control.behaviour.transform(target, zoomIdentity)
       target.on('.zoom .pinch', null)
-      sizes.disconnect()
     }
   }, [stage, control, nodes])
+  // A resize fits the layout again. The point of the layout that was in the middle of the stage returns there.
+  const lastInput = useRef<SceneInput | null>(null)
+  usePainter(() => {
+    const [before, now] = [lastInput.current, renderer.current?.input]
+    // A hidden graph has no size, and the next visible one continues from the last.
+    if (!now || now.viewport.size.width <= 1) return
+    lastInput.current = now
+    if (!before || now.viewport.zoom === NO_ZOOM || !isResized(before.viewport, now.viewport)) return
+    const { width, height } = before.viewport.size
+    const middle = unproject(before.projection, { x: width / 2, y: height / 2 })
+    control.centreOn(project({ ...now.projection, confine: undefined }, middle))
+  })
   const visible = useVisible()
   const { graph } = useShell()
   useEffect(() => {
@@ -105,6 +113,10 @@ export function useZoom(
     return watchPart(graph, 'zoom', (zoom) => zoom && control.by(zoom.factor))
   }, [graph, visible, control])
   return { ...control, isZoomed }
+}
+
+function isResized(before: Viewport, now: Viewport): boolean {
+  return before.room.width !== now.room.width || before.room.height !== now.room.height
 }
 
 function constrained({ k, x, y }: ZoomTransform, { clientWidth, clientHeight }: HTMLElement): ZoomTransform {
