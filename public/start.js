@@ -33,16 +33,24 @@
       return null
     }
   }
+  const wantedLanguages = [new URLSearchParams(location.search).get('locale'), storedLanguage()]
+    .concat(navigator.languages, 'en')
+    .map((tag) => String(tag).slice(0, 2))
+  const selectLanguage = () => {
+    const texts = Array.from(document.querySelectorAll('#start [lang]'))
+    const language = wantedLanguages.find((wanted) => texts.some(({ lang }) => lang.slice(0, 2) === wanted))
+    for (const text of texts) text.hidden = text.lang.slice(0, 2) !== language
+  }
   // The page would ask for its language only once the entry has arrived. A wrong guess merely costs a download.
   const preloadLanguage = () => {
-    const list = [new URLSearchParams(location.search).get('locale'), storedLanguage()]
-      .concat(navigator.languages, 'en')
-      .map((tag) => document.getElementsByName(`scripts-${String(tag).slice(0, 2)}`)[0])
+    const list = wantedLanguages
+      .map((language) => document.getElementsByName(`scripts-${language}`)[0])
       .find(Boolean)
     for (const href of list ? list.content.split(' ') : [])
       document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }))
   }
 
+  selectLanguage()
   document.querySelector('#start button').addEventListener('click', () => location.reload())
   if (isOld) stop('old')
   else if (!('Worker' in self)) stop('workers')

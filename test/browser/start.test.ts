@@ -7,7 +7,7 @@ const built = pathToFileURL(fileURLToPath(new URL('../../dist/index.html', impor
 const without = (name: string) => (page: Page) =>
   page.addInitScript((lost) => Reflect.deleteProperty(window, lost), name)
 
-/** What prevents startup, with a keyword of its error message in both languages. */
+/** What prevents startup, with a keyword of its error message in English and in Chinese. */
 const obstacles = [
   {
     what: 'its script is blocked',
@@ -74,23 +74,38 @@ const obstacles = [
   },
 ]
 
-for (const { what, open, says } of obstacles)
-  test(`when ${what}, the page explains the problem and the remedy`, async ({ page, baseURL }) => {
-    await open(page, baseURL)
-    const frame = page.frames().at(-1) ?? page.mainFrame()
-    for (const sentence of says) await expect(frame.getByText(sentence)).toBeVisible()
-    // No other message is shown.
-    await expect(frame.locator('#start p').filter({ visible: true })).toHaveCount(says.length)
+const shownMessages = (frame) => frame.locator('#start p').filter({ visible: true })
+
+for (const [index, locale] of ['en-GB', 'zh-CN'].entries())
+  test.describe(`in ${locale}`, () => {
+    test.use({ locale })
+
+    for (const { what, open, says } of obstacles)
+      test(`when ${what}, one message explains the problem and the remedy`, async ({ page, baseURL }) => {
+        await open(page, baseURL)
+        await expect(shownMessages(page.frames().at(-1))).toHaveText([says[index]])
+      })
   })
+
+test('the address chooses the language of the message and its button', async ({ page }) => {
+  await page.route('**/assets/index-*.js', (route) => route.abort())
+  await page.goto('/?locale=zh')
+  await expect(shownMessages(page)).toHaveText([/没能加载/])
+  await expect(page.getByRole('button')).toHaveAccessibleName('重试')
+})
 
 test('without scripts the page says that it needs them', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false, baseURL })
   const page = await context.newPage()
   await page.goto('/')
-  for (const sentence of [/needs JavaScript/, /需要 JavaScript/])
-    await expect(page.getByText(sentence)).toBeVisible()
-  await expect(page.locator('#start p').filter({ visible: true })).toHaveCount(2)
+  await expect(shownMessages(page)).toHaveText([/Allow JavaScript/])
   await context.close()
+})
+
+test('a copy of the HTML alone, as Pandoc makes it, shows one message', async ({ page, request }) => {
+  const html = await (await request.get('/')).body()
+  await page.setContent(`<iframe src="data:text/html;base64,${html.toString('base64')}"></iframe>`)
+  await expect(shownMessages(page.frameLocator('iframe'))).toHaveText([/data-external="1"/])
 })
 
 test('a page that starts shows no startup error', async ({ page }) => {

@@ -176,7 +176,8 @@ function ShareEmbed({ link, isRun = false }: ShareEmbedProps) {
   if (isRun) url.search = panel ? '?embed=1' : '?embed=1&hide=panel'
   else url.searchParams.set('embed', '1')
   const src = shortenLink(url.href).replaceAll('&', '&amp;')
-  const line = `<iframe src="${src}" width="${width}" height="${height}" style="border:0;max-width:100%" allow="clipboard-write; fullscreen" title="${title}"></iframe>`
+  // Without `data-external`, Pandoc and Quarto copy the page's HTML into a self-contained document, where it cannot run.
+  const line = `<iframe src="${src}" width="${width}" height="${height}" style="border:0;max-width:100%" allow="clipboard-write; fullscreen" title="${title}" data-external="1"></iframe>`
   return (
     <SharePart heading={embed.heading}>
       <p className="hint">{embed.help}</p>
