@@ -105,9 +105,9 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
 function startDrawing(run: Run): void {
   const reducedMotion = matchMedia(REDUCED_MOTION)
   run.changes.watch(requestPaint)
-  startPainting((elapsedMs) => {
+  startPainting((elapsedMs, isSeen) => {
     if (run.controls.isMoving) requestPaint()
-    run.controls.draw(elapsedMs, !reducedMotion.matches)
+    run.controls.draw(elapsedMs, isSeen && !reducedMotion.matches)
   })
 }
 

@@ -1,5 +1,6 @@
 /** `<gossip-playground>`: the page in a frame, with the calls of `window.playground` as methods. */
 import type { Playground } from '../app/api/types.ts'
+import { EMBED_HEIGHT } from '../app/embed/height.ts'
 import { writeLink } from '../session/share/link.ts'
 import { type Connection, connect } from './connection.ts'
 
@@ -46,10 +47,21 @@ const METHODS: Record<keyof Playground, true> = {
   link: true,
 }
 
+const { share, min, max, narrowBelow, narrow } = EMBED_HEIGHT
+
+/**
+ * An empty box behind the frame gives the element its height, unless the host sets one. That needs no answer from the
+ * page, so it is right when a deck measures its slides, and for the width of the paper.
+ */
 const STYLE = `
-  :host { display: block; height: var(--preferred-height, 496px) }
+  :host { display: block; break-inside: avoid }
   :host([hidden]) { display: none }
-  iframe { display: block; width: 100%; height: 100%; border: 0 }
+  .box { display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); height: 100%; max-height: inherit; min-height: inherit; overflow: clip }
+  .box > * { grid-area: 1 / 1 }
+  .sizer { container-type: inline-size; visibility: hidden }
+  .sizer::before { content: ''; display: block; height: clamp(${min}px, ${share} * 100cqw, ${max}px) }
+  @container (width < ${narrowBelow}px) { .sizer::before { height: ${narrow}px } }
+  iframe { width: 100%; height: 100%; border: 0 }
 `
 
 /**
@@ -91,7 +103,6 @@ class PlaygroundElement extends BaseElement {
   }
 
   readonly #root = this.attachShadow({ mode: 'open' })
-  readonly #style = new CSSStyleSheet()
   #connection: Connection | null = null
   /** Settles once the `scenario` attribute has been loaded or rejected. Calls wait for it. */
   #loaded: Promise<unknown> = Promise.resolve()
@@ -101,8 +112,9 @@ class PlaygroundElement extends BaseElement {
 
   constructor() {
     super()
-    this.#style.replaceSync(STYLE)
-    this.#root.adoptedStyleSheets = [this.#style]
+    const style = new CSSStyleSheet()
+    style.replaceSync(STYLE)
+    this.#root.adoptedStyleSheets = [style]
   }
 
   connectedCallback(): void {
@@ -162,7 +174,9 @@ class PlaygroundElement extends BaseElement {
       title: this.title || 'Gossip Playground',
       allow: 'clipboard-write; fullscreen',
     })
-    this.#root.replaceChildren(frame)
+    const box = Object.assign(document.createElement('div'), { className: 'box' })
+    box.append(Object.assign(document.createElement('div'), { className: 'sizer' }), frame)
+    this.#root.replaceChildren(box)
     this.#connect(frame)
     // Every load after the first is the page reloading itself, as it does for a new version.
     const reconnect = (): void => {
@@ -176,9 +190,7 @@ class PlaygroundElement extends BaseElement {
 
   #connect(frame: HTMLIFrameElement): void {
     this.#connection = connect(frame, (name, data) => {
-      if (name === 'height')
-        this.#style.replaceSync(`${STYLE} :host { --preferred-height: ${Number(data.height)}px }`)
-      else this.dispatchEvent(new CustomEvent(name, { detail: data[name] }))
+      if (name !== 'height') this.dispatchEvent(new CustomEvent(name, { detail: data[name] }))
     })
   }
 

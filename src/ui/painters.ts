@@ -3,6 +3,7 @@
  * frame, so they all show the same cursor. It runs only while something asks for frames.
  */
 import { createContext, useContext, useEffect, useEffectEvent } from 'react'
+import { reportSizes } from './size-observer.ts'
 
 const painters = new Set<() => void>()
 
@@ -13,23 +14,44 @@ export function requestPaint(): void {
   wake?.()
 }
 
-/** Starts the animation loop. Each frame calls `advance` with the time since the last, and then every painter. */
-export function startPainting(advance: (elapsedMs: number) => void): void {
+/** An embedded page that has waited this long for an animation frame is out of sight. */
+const UNSEEN_AFTER_MS = 250
+
+/**
+ * Starts the animation loop. Each frame calls `advance` with the time since the last, and then every painter.
+ *
+ * An iframe that is out of sight gets no animation frames, but its host may print it. A timer then draws it, with
+ * `isSeen` false and no time passing.
+ */
+export function startPainting(advance: (elapsedMs: number, isSeen: boolean) => void): void {
   let isRequested = false
   let lastMs: number | null = null
+  let frame = 0
+  let timer: ReturnType<typeof setTimeout> | undefined
   const drawFrame = (nowMs: number): void => {
+    clearTimeout(timer)
     isRequested = false
     try {
-      advance(Math.max(0, nowMs - (lastMs ?? nowMs)))
+      advance(Math.max(0, nowMs - (lastMs ?? nowMs)), true)
       paintAll()
     } finally {
       // Time stands still while the loop sleeps.
       lastMs = isRequested ? nowMs : null
     }
   }
+  const drawUnseen = (): void => {
+    cancelAnimationFrame(frame)
+    isRequested = false
+    lastMs = null
+    reportSizes()
+    advance(0, false)
+    paintAll()
+  }
   wake = () => {
-    if (!isRequested) requestAnimationFrame(drawFrame)
+    if (isRequested) return
     isRequested = true
+    frame = requestAnimationFrame(drawFrame)
+    if (parent !== window) timer = setTimeout(drawUnseen, UNSEEN_AFTER_MS)
   }
   wake()
 }

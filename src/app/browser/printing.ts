@@ -1,6 +1,9 @@
 /** Prepares the page for print. */
+
+import { flushSync } from 'react-dom'
 import { paintOnPaper } from '../../ui/draw/picture-source.ts'
 import { paintAll } from '../../ui/painters.ts'
+import { reportSizes } from '../../ui/size-observer.ts'
 import { shownPictures } from '../../views/canvas/stage-pictures.tsx'
 import type { Page } from '../page.ts'
 
@@ -24,6 +27,8 @@ export function setUpPrinting(page: Page): void {
 /** Each picture prints as one opaque copy, because Chromium loses the lower of the graph's two canvases. */
 function addCopies(page: Page): void {
   removeCopies()
+  // A host may have resized the page's frame while it was out of sight.
+  flushSync(reportSizes)
   paintAll()
   for (const { element, settled } of shownPictures(page.pictures.get())) {
     const painted = settled()

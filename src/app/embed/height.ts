@@ -1,13 +1,12 @@
 /** Chooses the height of an embedded page and requests it from the host. */
 
-/** Suggests an iframe height for a width, since the page fills whatever space it gets. */
-const NARROW = 700
-const ASPECT_RATIO = 0.62
-const MIN_HEIGHT = 480
-const MAX_HEIGHT = 820
+/** A frame's height in pixels: a share of its width within limits, or a fixed one if it is narrow. */
+export const EMBED_HEIGHT = { share: 0.62, min: 480, max: 820, narrowBelow: 700, narrow: 640 }
 
+/** Suggests an iframe height for a width, since the page fills whatever space it gets. */
 export function embedHeightFor(width: number): number {
-  return width < NARROW ? 640 : Math.round(Math.min(Math.max(width * ASPECT_RATIO, MIN_HEIGHT), MAX_HEIGHT))
+  const { share, min, max, narrowBelow, narrow } = EMBED_HEIGHT
+  return width < narrowBelow ? narrow : Math.round(Math.min(Math.max(width * share, min), max))
 }
 
 /** Asks the parent page for that height whenever the width changes, also in the formats of Canvas and H5P. */

@@ -1,5 +1,6 @@
 /** Keeps a canvas renderer in step with its container's size, the device pixel ratio and the theme. */
 import { type RefObject, useEffect } from 'react'
+import { createSizeObserver } from '../size-observer.ts'
 import type { Size } from './geometry.ts'
 import { TYPEFACE_LOADED } from './typeface.ts'
 
@@ -24,7 +25,7 @@ export function useCanvasHost(
       picture.current?.resize(size, pixelRatio())
     }
     const repaint = (): void => picture.current?.repaintTheme()
-    const sizes = new ResizeObserver(measure)
+    const sizes = createSizeObserver(measure)
     sizes.observe(box)
     const stopDensity = watchPixelRatio(measure)
     const theme = new MutationObserver(repaint)

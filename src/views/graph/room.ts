@@ -1,5 +1,6 @@
 /** Measures the area that the page leaves to the nodes, and the tools that float over it. */
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
+import { createSizeObserver } from '../../ui/size-observer.ts'
 import type { Viewport } from './layout/projection.ts'
 
 const TOOLS = '[data-over-stage]'
@@ -23,13 +24,9 @@ export function measureRoom(element: HTMLElement): Pick<Viewport, 'room' | 'tool
 /** Calls `onChange` when the room or a tool is resized, appears or goes. Returns a function that stops watching. */
 export function watchRoom(element: HTMLElement, onChange: () => void): () => void {
   const page = element.closest('main') ?? document.body
-  const sizes = new ResizeObserver(onChange)
-  const watched = new WeakSet<Element>()
+  const sizes = createSizeObserver(onChange)
   const watchNewTools = (): void => {
-    for (const tool of page.querySelectorAll(TOOLS)) {
-      if (!watched.has(tool)) sizes.observe(tool)
-      watched.add(tool)
-    }
+    for (const tool of page.querySelectorAll(TOOLS)) sizes.observe(tool)
   }
   // Ignore the picture's own SVG, which changes on most frames.
   const children = new MutationObserver((changes) => {

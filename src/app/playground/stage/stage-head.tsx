@@ -13,6 +13,7 @@ import { Icon } from '../../../ui/icon.tsx'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD, MIN_WIDTH_XL, PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Notice } from '../../../ui/overlays/notice.tsx'
+import { createSizeObserver } from '../../../ui/size-observer.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
 import { ObserverBanner } from '../../../views/panel/observer-banner.tsx'
 import {
@@ -34,7 +35,7 @@ import { ViewTabs } from './view-tabs.tsx'
 function publishInset(head: HTMLDivElement): () => void {
   const publish = (): void =>
     head.parentElement?.style.setProperty('--stage-inset-top', `${head.offsetHeight}px`)
-  const observer = new ResizeObserver(publish)
+  const observer = createSizeObserver(publish)
   observer.observe(head)
   publish()
   return () => observer.disconnect()
