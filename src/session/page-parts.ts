@@ -21,3 +21,8 @@ export function replaceView(run: { readonly viewState: ViewStateStore }, view: P
 export function hasSettings(viewState: ViewState): boolean {
   return !isEmbedded(viewState) && !viewState.hide.includes('settings')
 }
+
+/** Whether the playground has its side panel. A presented slide has only the picture. */
+export function showsPanel(viewState: ViewState): boolean {
+  return !viewState.hide.includes('panel') && !(viewState.present && isEmbedded(viewState))
+}

@@ -1,7 +1,7 @@
 /** A page in a frame, on a slide or in a handout, leaves its host alone until it is used, and prints its moment. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { expect, test } from './fixture.ts'
+import { expect, openPage, test } from './fixture.ts'
 
 let html = ''
 const server = createServer((_, response) => response.setHeader('Content-Type', 'text/html').end(html))
@@ -72,6 +72,18 @@ for (const [kind, embed] of Object.entries(EMBEDDINGS)) {
     expect(await page.evaluate(() => scrollY)).toBe(0)
   })
 }
+
+test('without its panel, the picture has no ring that refers to the panel', async ({ page }) => {
+  for (const [query, count] of [
+    ['', 1],
+    ['?embed=1&hide=panel', 0],
+  ]) {
+    await openPage(page, `/${query}${CRASH}`)
+    await expect(page.locator('.graph-text')).toContainText('killed')
+    await expect(page.locator('.age-chart, .crash-chart').first()).toBeAttached()
+    await expect(page.locator('.stage-foot .legend li.charted')).toHaveCount(count)
+  }
+})
 
 test('a frame that is not in use scrolls to the place that its link names, and its host stays', async ({
   page,

@@ -19,6 +19,7 @@ import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
 import { ringedNodeOf } from '../../model/simulated/ringed-node.ts'
 import { useViewState } from '../../model/use-run.ts'
+import { showsPanel } from '../../session/page-parts.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
@@ -57,17 +58,18 @@ export function GraphView({ run }: SessionProps) {
   const hasHandle = timeout.slider !== null
   // On a phone the chart is out of sight, and its mark would be a riddle.
   const isPhone = useMedia(PHONE)
+  const hasPanel = useViewState(run, showsPanel)
   const ringed = useStore(ringedNodeOf(run.viewState))
   const page = useMemo(
     () => ({
       t,
       compared,
       sideA,
-      charted: (isPhone ? null : ringed.charted) ?? ringed.explained,
+      charted: hasPanel ? ((isPhone ? null : ringed.charted) ?? ringed.explained) : null,
       hasSentences: ringed.hasSentences,
       dial: hasHandle ? { axis, line, value, isHeld } : undefined,
     }),
-    [t, compared, sideA, isPhone, ringed, hasHandle, axis, line, value, isHeld],
+    [t, compared, sideA, isPhone, hasPanel, ringed, hasHandle, axis, line, value, isHeld],
   )
   const renderer = useRenderer(run, stage, page)
   const pointer = useGraphPointer(run, renderer)
