@@ -10,6 +10,7 @@ import { type GiftAnswers, type GiftQuestion, writeGift } from '../lessons/gift.
 import type { Answer, Question, ScenarioTrace } from '../lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../lessons/lesson-text.ts'
 import { LESSONS } from '../lessons/registry.ts'
+import { toleranceOf } from '../lessons/tolerance.ts'
 import { enQuiz } from '../locales/en/quiz.ts'
 import { loadMessages } from '../locales/index.ts'
 import type { Language } from '../locales/language.ts'
@@ -36,23 +37,18 @@ function simulate(raw: object, rounds: number): ScenarioTrace {
   return { scenario, trace }
 }
 
-function answersOf({ form, accepted }: Question, answer: Answer, text: QuestionText): GiftAnswers {
+function answersOf({ form, isEstimate }: Question, answer: Answer, text: QuestionText): GiftAnswers {
   const { choices = [], events = [] } = text
   const [right = 0] = answer
   switch (form.kind) {
     case 'choice':
       return { kind: 'choice', right, options: choices.map(({ answer, reply }) => ({ text: answer, reply })) }
-    case 'number': {
-      const exact = { value: right, tolerance: 0 }
-      if (!accepted) return { kind: 'number', right: exact }
-      // Moodle accepts both bounds.
-      const [low, high] = accepted
+    case 'number':
       return {
         kind: 'number',
-        right: exact,
-        accepted: { value: (low + high) / 2, tolerance: (high - low) / 2 },
+        right: { value: right, tolerance: 0 },
+        accepted: { value: right, tolerance: toleranceOf(right, form.step, isEstimate) },
       }
-    }
     case 'nodes':
       return { kind: 'word', right: nodeName(right) }
     case 'order':

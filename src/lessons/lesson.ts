@@ -47,8 +47,8 @@ export interface PracticeSlider {
 export type PracticeCheck = { readonly lastRound: number } & (
   | {
       readonly kind: 'number'
-      /** How far off an answer may be and still be close enough. */
-      readonly tolerance?: number
+      /** Whether it is marked as an estimate (`toleranceOf`). */
+      readonly isEstimate?: boolean
       answer(played: ScenarioTrace, tick: number): number
     }
   | { readonly kind: 'yes-no'; answer(played: ScenarioTrace, tick: number): boolean }
@@ -145,11 +145,8 @@ export interface Question extends LessonSetup {
   evidence?(played: ScenarioTrace, tick: number): Evidence
   /** Returns the node to select when the answer is revealed. */
   markedNode?(played: ScenarioTrace, tick: number): number | null
-  /**
-   * For a number that depends on chance: the lowest and the highest answer that is accepted. No expected
-   * mistake may lie between them. Without this, only the exact answer is right.
-   */
-  readonly accepted?: readonly [low: number, high: number]
+  /** Whether the answer is a number that depends on chance. No expected mistake may lie within its `toleranceOf`. */
+  readonly isEstimate?: boolean
   /** For a number: the guesses that each misconception leads to, in the order of the text's `mistakes`. */
   readonly mistakes?: readonly (readonly [low: number, high: number])[]
   /** What the lesson claims about any run. Tests check it against a hundred seeds. */

@@ -3,6 +3,7 @@ import { normalizeNumberText, parseNumber } from '../sim/core/input/number-text.
 import { sameScenario } from '../sim/core/same-scenario.ts'
 import { type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { Practice, PracticeCheck } from './lesson.ts'
+import { toleranceOf } from './tolerance.ts'
 
 /** `unchecked` means that the run could not be computed. */
 export type Verdict = 'right' | 'close' | 'wrong' | 'too-high' | 'too-low' | 'unreadable' | 'unchecked'
@@ -25,7 +26,7 @@ export function markAnswer(check: PracticeCheck, answer: string, actual: number 
   if (reading.kind !== 'value') return 'unreadable'
   const error = reading.value - Number(actual)
   if (error === 0) return 'right'
-  if (Math.abs(error) <= (check.tolerance ?? 0)) return 'close'
+  if (Math.abs(error) <= toleranceOf(Number(actual), 1, check.isEstimate)) return 'close'
   return error > 0 ? 'too-high' : 'too-low'
 }
 

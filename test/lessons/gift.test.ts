@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { lessonsAsGift, worksheetsAsGift } from '../../src/cli/gift.ts'
 import { writeGift } from '../../src/lessons/gift.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
+import { toleranceOf } from '../../src/lessons/tolerance.ts'
 import { enQuiz } from '../../src/locales/en/quiz.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { zhQuiz } from '../../src/locales/zh/quiz.ts'
@@ -13,12 +14,12 @@ import { play, scenarioOf, traceOf } from '../support/play.ts'
 const NUMBERS: Record<string, { right: number[]; wrong: number[] }> = {
   'rumour 1': { right: [5, 6], wrong: [3, 7, 8] },
   'asking 1': { right: [5, 6], wrong: [1] },
-  'asking 2': { right: [3], wrong: [4, 5, 6, 7] },
+  'asking 2': { right: [2, 3], wrong: [5, 6, 7] },
   'topology 1': { right: [29, 30], wrong: [15] },
   'topology 2': { right: [28], wrong: [14, 112] },
-  'patience 1': { right: [10], wrong: [0] },
+  'patience 1': { right: [8, 10, 12], wrong: [0, 5, 7, 13] },
   'patience 2': { right: [50], wrong: [0, 10] },
-  'growing 1': { right: [2250, 2500], wrong: [10_000] },
+  'growing 1': { right: [2000, 2250, 2500], wrong: [1500, 3000, 10_000] },
   'watchman 1': { right: [1250], wrong: [1000] },
   'clock 2': { right: [65_000], wrong: [5000, 55_000, 60_000] },
   'cost 1': { right: [31], wrong: [30, 32] },
@@ -38,25 +39,20 @@ test('every numeric question has its expected mistakes listed', () => {
 })
 
 test.each(questions.filter(({ id }) => id in NUMBERS))(
-  '$id names a misconception for wrong numbers only',
+  '$id accepts what reasoning gives, and names a misconception for wrong numbers only',
   ({ id, question }) => {
-    const { mistakes = [], accepted = [], form } = question
-    expect(mistakes).not.toEqual([])
-    for (const [low, high] of mistakes) {
-      expect(low >= form.minimum && high <= form.maximum, 'the slider reaches it').toBe(true)
-      expect([...NUMBERS[id].right, ...accepted].filter((one) => one >= low && one <= high)).toEqual([])
-    }
-  },
-)
-
-test.each(questions.filter(({ question }) => question.accepted))(
-  '$id accepts its own run',
-  ({ question }) => {
+    const { mistakes = [], isEstimate, form } = question
     const scenario = scenarioOf(question.scenario)
     const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
     const [answer] = question.answer(played, question.end(played) ?? 0)
-    expect(answer).toBeGreaterThanOrEqual(question.accepted?.[0] ?? 0)
-    expect(answer).toBeLessThanOrEqual(question.accepted?.[1] ?? 0)
+    const tolerance = toleranceOf(answer, form.step, isEstimate)
+    const { right, wrong } = NUMBERS[id]
+    expect([...right, ...wrong].filter((one) => Math.abs(one - answer) <= tolerance)).toEqual(right)
+    expect(mistakes).not.toEqual([])
+    for (const [low, high] of mistakes) {
+      expect(low >= form.minimum && high <= form.maximum, 'the slider reaches it').toBe(true)
+      expect(high < answer - tolerance || low > answer + tolerance, `${low} to ${high}`).toBe(true)
+    }
   },
 )
 
@@ -76,7 +72,7 @@ slowTest('the export accepts the right numbers and no expected mistake, and link
     )
     expect(accepted, id).toEqual(right)
     if (id in NUMBERS) expect(ranges[0][2], `${id} begins with the exact value`).toBe('0')
-    if (id === 'asking 1') expect(gift).toContain('{#\n  =5:0\n  =5.5:1.5\n')
+    if (id === 'asking 1') expect(gift).toContain('{#\n  =5:0\n  =5:1\n')
   }
 })
 

@@ -1,6 +1,6 @@
 /** The model answers are true of the simulator, and a student's answer is marked by what the run shows. */
 import { expect, test } from 'vitest'
-import { markAnswer } from '../../src/lessons/practice.ts'
+import { isAccepted, markAnswer } from '../../src/lessons/practice.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import {
   countFalsePositivesBetween,
@@ -71,7 +71,10 @@ test.each([
   ['10', 'right'],
   ['about 10 rounds.', 'right'],
   ['１０轮', 'right'],
-  ['9', 'close'],
+  ['8', 'close'],
+  ['12', 'close'],
+  ['7', 'too-low'],
+  ['13', 'too-high'],
   ['500', 'too-high'],
   ['-10', 'too-low'],
   ['.10', 'too-low'],
@@ -79,6 +82,15 @@ test.each([
   ['10 or 500', 'unreadable'],
 ])('for a run of 10 rounds, "%s" is %s', (answer, verdict) => {
   expect(markAnswer(lessons.rumour[0].practice.check, answer, 10)).toBe(verdict)
+})
+
+test.each([
+  ['asking', ['5', '6', '7'], ['4', '8']],
+  ['cost', ['1.5', '2', '2.5'], ['1', '3']],
+  ['growing', ['3'], ['2', '4']],
+])('the task of %s accepts %j, and not %j', (name, right, wrong) => {
+  const accepts = (answer) => isAccepted(markAnswer(lessons[name][0].practice.check, answer, ANSWERS[name]))
+  expect([...right, ...wrong].filter(accepts)).toEqual(right)
 })
 
 slowTest('the rumour waits about 16 rounds at n15', () => {

@@ -80,7 +80,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
       <GuessInput
         run={run}
         form={question.form}
-        accepted={question.accepted}
+        isEstimate={question.isEstimate}
         mistakes={question.mistakes}
         texts={texts}
         guess={guess}
@@ -203,9 +203,9 @@ function PhaseButtons({
 const OTHER_RUNS = 100
 
 /** Returns whether other seeds give other numbers or curves, which are drawn beside this run's. */
-function dependsOnChance({ claim, form, accepted }: Question): boolean {
+function dependsOnChance({ claim, form, isEstimate }: Question): boolean {
   // A custom lesson claims nothing about other seeds.
-  return claim.minPercent > 0 && (form.kind === 'curve' || accepted !== undefined)
+  return claim.minPercent > 0 && (form.kind === 'curve' || isEstimate === true)
 }
 
 /** Runs the question with other seeds while `isEnabled`, and returns their answers as they arrive. */

@@ -42,7 +42,7 @@ export const lesson: Lesson = {
         story: { rangeMs: [4750, 6500], omit: ['losses', 'values'] },
         tick: 260,
       }),
-      accepted: [1100, 1500],
+      isEstimate: true,
       mistakes: [[1000, 1000]],
       claim: { minPercent: 100, holds: ([ms = 0]) => ms <= 2000 },
     },

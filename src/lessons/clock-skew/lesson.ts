@@ -71,7 +71,6 @@ export const lesson: Lesson = {
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
       evidence: () => ({ view: 'space-time', story: { observer: 0, rangeMs: [0, 75_000] } }),
-      accepted: [64_500, 65_500],
       mistakes: [[5000, 5000]],
       claim: { minPercent: 100, holds: ([ms = 0]) => ms > 60_000 && ms < 70_000 },
     },

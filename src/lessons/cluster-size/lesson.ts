@@ -70,7 +70,7 @@ export const lesson: Lesson = {
         },
         tick: 480,
       }),
-      accepted: [2200, 2600],
+      isEstimate: true,
       mistakes: [[9000, 11_000]],
       claim: { minPercent: 95, holds: ([ms = 0]) => ms <= 3000 },
     },

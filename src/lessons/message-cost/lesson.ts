@@ -67,7 +67,6 @@ export const lesson: Lesson = {
     check: {
       kind: 'number',
       lastRound: TO_ROUND,
-      tolerance: 0.5,
       answer: messagesPerNode,
     },
   },

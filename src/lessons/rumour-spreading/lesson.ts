@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       form: { kind: 'number', unit: 'rounds', minimum: 1, maximum: 24, step: 1 },
       answer: (played, tick) => [roundsTaken(played, tick)],
       showsPartialAnswer: true,
-      accepted: [4, 6],
+      isEstimate: true,
       mistakes: [
         [3, 3],
         [7, 8],
@@ -66,7 +66,7 @@ export const lesson: Lesson = {
     check: {
       kind: 'number',
       lastRound: 24,
-      tolerance: 1,
+      isEstimate: true,
       answer: (played, tick) => roundsTaken(played, spreading.end(played) ?? tick),
     },
   },

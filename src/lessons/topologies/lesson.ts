@@ -39,7 +39,7 @@ export const lesson: Lesson = {
       // With this seed, most hops take the two rounds that they take on average.
       ...gossip('line', 16, 70),
       ...spreading,
-      accepted: [24, 34],
+      isEstimate: true,
       mistakes: [[15, 16]],
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 20 && rounds <= 40 },
     },
@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       ...spreading,
       // Selecting the far corner highlights the rumour's path to it.
       markedNode: () => 63,
-      accepted: [23, 33],
+      isEstimate: true,
       mistakes: [[56, LAST_ROUND]],
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 20 && rounds <= 36 },
     },

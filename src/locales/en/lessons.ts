@@ -185,6 +185,10 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   others: 'Grey: the same question, run with other random seeds.',
   youSaid: (answer: string): string => `You said ${answer}.`,
   verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
+  marking: {
+    estimate: 'An estimate may be off by a fifth, or by one step of the slider.',
+    exact: 'This is no estimate, so only the nearest value counts.',
+  },
   tooHigh: 'It is too high.',
   tooLow: 'It is too low.',
   answerIs: (answer: string): string => `The answer is ${answer}.`,

@@ -27,11 +27,18 @@ test.each([
   ['cost', 32, 'You said 32 messages. It is too high.', [/no heartbeat to itself/]],
   ['cost', 30, 'You said 30 messages. It is too low.', [/one heartbeat to each of the others/]],
   ['rumour', 6, 'You said 6 rounds. Close enough.', []],
+  ['patience', 8, 'You said 8%. Close enough.', []],
+  ['patience', 5, 'You said 5%. It is too low.', [/Compare the timeout/]],
+  ['growing', 2000, 'You said 2.0 s. Close enough.', []],
+  ['watchman', 1300, 'You said 1.3 s. Correct.', []],
   ['rumour', 7, 'You said 7 rounds. It is too high.', [/only n0 sends/]],
 ])('in "%s", %i is marked as in the quiz', async (lesson, said, verdict, misconceptions) => {
   const card = await answer(lesson, [said])
-  expect(textsIn(card, /<output class="guessed-number">(.*?)<\/output>/g)).toEqual([verdict])
+  const outputs = textsIn(card, /<output class="guessed-number">(.*?)<\/output>/g)
+  expect(outputs.map((text) => text.replaceAll('\u00a0', ' '))).toEqual([verdict])
   expect(textsIn(card, /<p class="lesson-reply">(.*?)<\/p>/g)).toEqual(
     misconceptions.map((one) => expect.stringMatching(one)),
   )
+  const rule = lesson === 'cost' ? t.lessons.marking.exact : t.lessons.marking.estimate
+  expect(card.includes(rule), 'it gives the rule').toBe(!verdict.endsWith('Correct.'))
 })

@@ -7,7 +7,7 @@ import type { QuestionText } from '../../../lessons/lesson-text.ts'
  */
 export interface GuessProps<F extends AnswerForm = AnswerForm> {
   readonly form: F
-  readonly accepted: Question['accepted']
+  readonly isEstimate: Question['isEstimate']
   readonly mistakes: Question['mistakes']
   readonly texts: QuestionText
   /** The student's guess; null if there is none. */

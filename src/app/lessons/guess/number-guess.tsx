@@ -2,22 +2,24 @@
 import './guess.css'
 import { ticks } from 'd3'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
+import { toleranceOf } from '../../../lessons/tolerance.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import type { GuessProps } from './guess-props.ts'
 
-/** The maximum heights of a stack of dots and of one dot, in percent of the scale's. */
-const STACK_PERCENT = 60
-const DOT_PERCENT = 4
+/** The number of dots that fit in a stack at their full height. */
+const FULL_STACK = 15
 
 /** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
 export function NumberGuess(props: GuessProps<NumberForm>) {
-  const { form, accepted, mistakes = [], texts, guess, truth, isOver, others, change } = props
+  const { form, isEstimate, mistakes = [], texts, guess, truth, isOver, others, change } = props
   const { lessons, steps } = useMessages()
   const { step, unit } = form
   const [value] = guess ?? []
   const happened = truth?.[0]
   const isMarked = isOver && value !== undefined && happened !== undefined
-  const verdict = isMarked ? verdictOf(value, happened, accepted) : null
+  const verdict = isMarked
+    ? verdictOf(value, happened, toleranceOf(happened, step, isEstimate), lessons.units[unit])
+    : null
   const mistake =
     isMarked && verdict === 'wrong'
       ? (texts.mistakes?.[mistakes.findIndex((range) => isWithin(value, range))] ?? texts.hint)
@@ -36,7 +38,7 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   const middle = minimum + Math.round((maximum - minimum) / 2 / step) * step
   const tickLabel = lessons.units[unit === 'ms' || unit === 'percent' ? unit : 'count']
   const dots = stackDots(others)
-  const dotPercent = Math.min(DOT_PERCENT, STACK_PERCENT / Math.max(1, ...dots.map(({ below }) => below + 1)))
+  const tallest = Math.max(FULL_STACK, ...dots.map(({ below }) => below + 1))
   return (
     <div className="number-guess">
       {(change || value !== undefined) && (
@@ -50,6 +52,9 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
         </output>
       )}
       {mistake && <p className="lesson-reply">{mistake}</p>}
+      {verdict !== null && verdict !== 'right' && (
+        <p className="note lesson-marking">{isEstimate ? lessons.marking.estimate : lessons.marking.exact}</p>
+      )}
       {isOver && happened !== undefined && texts.happened === '' && (
         <p className="lesson-happened">{lessons.answerIs(lessons.units[unit](happened))}</p>
       )}
@@ -87,8 +92,8 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
               className="other"
               style={{
                 left: toPercent(other),
-                bottom: `${below * dotPercent}%`,
-                height: `max(1px, ${dotPercent}% - 1px)`,
+                bottom: `calc(var(--stack-height) * ${below / tallest})`,
+                height: `max(1px, var(--stack-height) / ${tallest} - 1px)`,
               }}
             />
           ))}
@@ -109,10 +114,10 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   )
 }
 
-/** Marks a guess as the exported quiz does. */
-function verdictOf(guess: number, answer: number, accepted: GuessProps['accepted']) {
-  if (guess === answer) return 'right'
-  return accepted && isWithin(guess, accepted) ? 'close' : 'wrong'
+/** Marks a guess as the exported quiz does. One that reads like the displayed answer is right, and not just close. */
+function verdictOf(guess: number, answer: number, tolerance: number, format: (value: number) => string) {
+  if (Math.abs(guess - answer) > tolerance) return 'wrong'
+  return format(guess) === format(answer) ? 'right' : 'close'
 }
 
 const isWithin = (value: number, [low, high]: readonly [number, number]): boolean =>
