@@ -44,7 +44,11 @@ export interface PracticeSlider {
 }
 
 /** Reads a number, or a yes or no, from the closing exercise's own run. `tick` is the end of that run. */
-export type PracticeCheck = { readonly lastRound: number } & (
+export type PracticeCheck = {
+  /** The round in which the run begins to show the answer. An answer is marked once the student has got there. */
+  readonly firstRound: number
+  readonly lastRound: number
+} & (
   | {
       readonly kind: 'number'
       /** Whether it is marked as an estimate (`toleranceOf`). */

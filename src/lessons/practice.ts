@@ -5,8 +5,16 @@ import { type Registry, readScenario, type Scenario } from '../sim/core/scenario
 import type { Practice, PracticeCheck } from './lesson.ts'
 import { toleranceOf } from './tolerance.ts'
 
-/** `unchecked` means that the run could not be computed. */
-export type Verdict = 'right' | 'close' | 'wrong' | 'too-high' | 'too-low' | 'unreadable' | 'unchecked'
+/** `unchecked` means that the run could not be computed, and `unplayed` that the student has not seen it yet. */
+export type Verdict =
+  | 'right'
+  | 'close'
+  | 'wrong'
+  | 'too-high'
+  | 'too-low'
+  | 'unreadable'
+  | 'unchecked'
+  | 'unplayed'
 
 export const isYesOrNo = (answer: string): answer is 'yes' | 'no' => answer === 'yes' || answer === 'no'
 

@@ -5,7 +5,7 @@ import { LESSONS } from '../../src/lessons/registry.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { combinations } from '../support/sample.ts'
-import { expect, test, waitForTypeface } from './fixture.ts'
+import { call, expect, test, waitForTypeface } from './fixture.ts'
 import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 import { outcomeOf } from './lesson-outcome.ts'
 
@@ -44,6 +44,8 @@ for (const language of LANGUAGES)
     test('the feedback on a closing task does not move the picture', async ({ page }) => {
       await page.goto('/?lesson=clock&at=3-ask')
       await expectInSight(page.locator('.your-turn > p'))
+      await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
+      await call(page, 'step', 20)
       const box = await page.locator('main').boundingBox()
       for (const [choice, feedback] of ['.lesson-reply', '.lesson-model'].entries()) {
         await page.locator('.choice-answer').nth(choice).tap()

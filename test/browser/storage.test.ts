@@ -202,6 +202,7 @@ test('without storage, an embedded lesson warns once, and holds up its host only
   expect(await asksBeforeLeaving(frame)).toBe(false)
   await frame.getByRole('textbox', { name: 'Your answer' }).fill('2')
   await click('Check')
+  await frame.getByRole('button', { name: 'Play', exact: true }).click()
   await click('Finish')
   await expect(frame.locator('.lesson-result')).toHaveText('Your answer: 2')
   await expect(frame.getByRole('alert')).toHaveCount(0)

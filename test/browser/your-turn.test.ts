@@ -48,6 +48,7 @@ test('a skipped task is reported, and can still be done', async ({ page }) => {
 test('a wrong number does not finish the lesson, and the right one does', async ({ page }) => {
   await openExercise(page, 'rumour', 3)
   const field = page.getByRole('textbox', { name: 'Your answer' })
+  await call(page, 'step', 10)
   for (const [answer, reply] of [
     ['500', 'too high'],
     ['many', 'one number'],
@@ -63,8 +64,25 @@ test('a wrong number does not finish the lesson, and the right one does', async 
   await expect(page.locator('.lesson-done')).toBeVisible()
 })
 
+test('an answer is not marked before the run shows it, and stays marked after rewinding', async ({
+  page,
+}) => {
+  await openExercise(page, 'sampling', 5)
+  const feedback = page.locator('.lesson-feedback')
+  await page.getByRole('radio', { name: 'Yes' }).check()
+  await button(page, 'Check').click()
+  await call(page, 'step', 31)
+  await expect(feedback).toContainText('Press Play.')
+  await expect(button(page, 'Finish')).toHaveCount(0)
+  await call(page, 'step', 1)
+  await expect(feedback).toContainText('Correct.')
+  await call(page, 'seek', 0)
+  await expect(button(page, 'Finish')).toBeEnabled()
+})
+
 test('a student who gives up on a wrong yes or no keeps it, and gets the right one', async ({ page }) => {
   await openExercise(page, 'clock', 3)
+  await call(page, 'step', 40)
   await page.getByRole('radio', { name: 'Yes' }).check()
   await button(page, 'Check').click()
   await expect(page.locator('.lesson-feedback')).toContainText(/That is not right\..*Watch n3’s counter/)
@@ -143,6 +161,7 @@ test('a lesson that an earlier release stored as finished stays so, and is not c
   await page.evaluate(() => localStorage.setItem('gossip-playground-lessons', '["rumour"]'))
   await openExercise(page, 'rumour', 3)
   expect(await copyAnswers(page)).toMatch(/Your turn\n.*\nNo answer is recorded\.$/)
+  await call(page, 'step', 10)
   await page.getByRole('textbox', { name: 'Your answer' }).fill('500')
   await button(page, 'Check').click()
   await expect(page.locator('.lesson-feedback')).toContainText('too high')

@@ -67,6 +67,25 @@ for (const [name, answer] of Object.entries(ANSWERS))
       )
   })
 
+for (const name of ['rumour', 'asking', 'growing', 'cost', 'zombies', 'suspicion', 'accused'])
+  slowTest(`the task of ${name} is marked from the round that decides it`, () => {
+    const { firstRound, answer } = lessons[name][0].practice.check
+    const isKnownAfter = (rounds) => {
+      const played = playTask(name, rounds)
+      return answer(played, rounds * played.trace.ticksPerRound) === ANSWERS[name]
+    }
+    expect([firstRound, firstRound + 1].map(isKnownAfter)).toEqual([false, true])
+  })
+
+test.each(['clock', 'healing', 'sampling'])(
+  'the task of %s is marked once its fault has played out',
+  (name) => {
+    const { scenario, check } = lessons[name][0].practice
+    const [{ at, forTicks = 0 }] = scenario.actions
+    expect(check.firstRound * scenarioOf(scenario).params.ticksPerRound).toBe(at + forTicks)
+  },
+)
+
 test.each([
   ['10', 'right'],
   ['about 10 rounds.', 'right'],

@@ -4,7 +4,7 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { Practice } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
 import { countsFor, isAccepted, isYesOrNo, overshoots } from '../../lessons/practice.ts'
-import { useLive, useViewState } from '../../model/use-run.ts'
+import { useLive, usePlayer, useViewState } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -109,7 +109,7 @@ function RunTask(props: Props) {
 
 /** A question. The model answer follows a right answer, or any answer that cannot be checked. */
 function AnswerTask(props: Props) {
-  const { run, practice, texts, result, record, finish } = props
+  const { run, practice, texts, isPreparing, result, record, finish } = props
   const { lessons } = useMessages()
   const answer = typeof result === 'string' ? result : ''
   // Earlier releases took text for a yes or no. A choice would overwrite it, so it remains a free answer.
@@ -118,7 +118,14 @@ function AnswerTask(props: Props) {
     setIsText(true)
   const check = isText ? undefined : practice.check
   const [submitted, setSubmitted] = useState<string | null>(null)
-  const verdict = useVerdict(run, practice, result)
+  const round = usePlayer(run, ({ cursorTick }) =>
+    Math.floor(cursorTick / run.store.get().scenario.params.ticksPerRound),
+  )
+  // The run of an answer from an earlier visit need not be played again.
+  const [hasPlayed, setHasPlayed] = useState(hasPractised(answer))
+  if (!hasPlayed && !isPreparing && check && round >= check.firstRound) setHasPlayed(true)
+  const marked = useVerdict(run, practice, result)
+  const verdict = hasPlayed ? marked : 'unplayed'
   const isChecked = check !== undefined && submitted === answer
   const isDone = check ? isChecked && isAccepted(verdict) : submitted !== null
   const hasAnswer = hasPractised(answer)

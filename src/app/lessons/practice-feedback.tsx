@@ -52,6 +52,7 @@ export function VerdictLine({ verdict, hint = '' }: VerdictProps) {
     'too-high': withHint(tooHigh),
     'too-low': withHint(tooLow),
     unreadable: practice.needsNumber,
+    unplayed: practice.needsRun,
   }
   return <p className={isAccepted(verdict) ? 'lesson-happened' : 'lesson-reply'}>{texts[verdict]}</p>
 }

@@ -88,6 +88,7 @@ export const lesson: Lesson = {
     isOptional: true,
     check: {
       kind: 'yes-no',
+      firstRound: SKEW_TICK / 10,
       lastRound: 80,
       answer: (played) => firstEvent(played, 'false-alarm', WRONG) !== null,
     },

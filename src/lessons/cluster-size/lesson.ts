@@ -105,6 +105,7 @@ export const lesson: Lesson = {
     isOptional: true,
     check: {
       kind: 'number',
+      firstRound: 43,
       lastRound: TO_TICK / 10,
       answer: (played, tick) => countFalsePositivesBetween(played, 0, tick),
     },

@@ -98,6 +98,7 @@ export const lesson: Lesson = {
     isOptional: true,
     check: {
       kind: 'yes-no',
+      firstRound: 25,
       lastRound: TO_TICK / TICKS_PER_ROUND,
       answer: (played, tick) => countDeclaredDead(played, tick) === 0,
     },

@@ -66,6 +66,7 @@ export const lesson: Lesson = {
     ...faultFree('swim', 64),
     check: {
       kind: 'number',
+      firstRound: FROM_ROUND,
       lastRound: TO_ROUND,
       answer: messagesPerNode,
     },

@@ -95,6 +95,7 @@ export const lesson: Lesson = {
     isOptional: true,
     check: {
       kind: 'yes-no',
+      firstRound: brief.askedTick / memberlist.ticksPerRound,
       lastRound: brief.lastRound,
       answer: (played, tick) => brief.answer(played, tick)[0] === TOGETHER,
     },

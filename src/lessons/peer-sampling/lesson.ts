@@ -144,6 +144,7 @@ export const lesson: Lesson = {
     ...cluster({ policy: 'swapper', overlay: 'ring' }, [PARTITION], 4),
     check: {
       kind: 'yes-no',
+      firstRound: FAULT_ROUND + PARTITION_ROUNDS,
       lastRound: FAULT_ROUND + PARTITION_ROUNDS + 10,
       answer: (played, tick) => overlayAt(played, tick).parts.length === 1,
     },

@@ -72,6 +72,7 @@ export const lesson: Lesson = {
     ...spreading('pull', 4),
     check: {
       kind: 'number',
+      firstRound: 5,
       lastRound: 16,
       isEstimate: true,
       answer: (played, tick) => informedByRound(played, RUMOUR, tick).findIndex((count) => count >= HALF),

@@ -65,6 +65,7 @@ export const lesson: Lesson = {
     isOptional: true,
     check: {
       kind: 'number',
+      firstRound: 9,
       lastRound: 24,
       isEstimate: true,
       answer: (played, tick) => roundsTaken(played, spreading.end(played) ?? tick),

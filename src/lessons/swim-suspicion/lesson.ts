@@ -129,6 +129,7 @@ export const lesson: Lesson = {
     roundsPerSecond: 2,
     check: {
       kind: 'yes-no',
+      firstRound: 17,
       lastRound: 30,
       answer: (played) => firstEvent(played, 'declared', SILENT) === null,
     },

@@ -85,6 +85,7 @@ export const lesson: Lesson = {
     isOptional: true,
     check: {
       kind: 'yes-no',
+      firstRound: 47,
       lastRound: MINUTE_LATER_TICK / TICKS_PER_ROUND,
       answer: (played) => firstZombie(played) === null,
     },

@@ -139,6 +139,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     checking: 'Checking…',
     unchecked: 'Your answer could not be checked. Compare it with this one.',
     needsNumber: 'Write one number, in digits.',
+    needsRun: 'Press Play. Your answer is checked when the run shows the result.',
     otherRun: 'You have changed the run. The question is about the original one.',
     overshot: 'That is enough, but so is a shorter time. Move the slider back to find the shortest.',
     onlySlider: 'You have changed something else in the run. Move the task’s slider to return to it.',

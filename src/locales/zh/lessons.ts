@@ -134,6 +134,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     checking: '正在检查…',
     unchecked: '无法检查你的回答。请对照参考答案。',
     needsNumber: '请用阿拉伯数字写出一个数。',
+    needsRun: '请点击“播放”。运行显示出结果后，就会检查你的回答。',
     otherRun: '你改动了这次运行，而问题针对的是原来的运行。',
     overshot: '这个时长够了，但更短的也可以。请把滑块往回调，找出最短的时长。',
     onlySlider: '你还改动了运行的其他部分。移动本任务的滑块即可恢复。',
