@@ -60,6 +60,30 @@ for (const language of LANGUAGES)
       await expectInSight(page.locator('.your-turn > p, .lesson-answer textarea'))
     })
 
+    test('the explanation beside the timeout is whole, and the task’s success is in view', async ({
+      page,
+    }) => {
+      await page.goto('/?lesson=patience')
+      const prime = page.locator('.lesson-foot .prime')
+      await prime.tap()
+      await page.locator('.number-guess input').fill('9')
+      await prime.tap()
+      await page.locator('.lesson-foot:has([role=status]) .quiet').tap()
+      await expect.poll(() => page.locator('.number-scale .other').count(), { timeout: 30_000 }).toBe(100)
+      const label = await page.locator('.truth-mark span').boundingBox()
+      const tops = await page
+        .locator('.number-scale .other')
+        .evaluateAll((dots) => dots.map((dot) => dot.getBoundingClientRect().top))
+      expect(Math.min(...tops)).toBeGreaterThanOrEqual(label.y + label.height - 2)
+      await prime.tap()
+      await expectInSight(page.locator('.lesson-why h3 + p'))
+
+      await page.goto('/?lesson=patience&at=3-ask')
+      await expect(page.locator('.trade-off')).toContainText('3,195')
+      await page.locator('.control-bar input[type=range]').first().fill('15000')
+      await expectInSight(page.locator('.your-turn > .lesson-happened'))
+    })
+
     const lessons = combinations(LESSONS, LANGUAGES).filter(([, one]) => one === language)
     for (const [{ name, load }] of lessons)
       test(`"${name}" is answered with the picture in view, and no result moves it`, async ({ page }) => {
@@ -76,7 +100,7 @@ for (const language of LANGUAGES)
         await page.goto(`/?lesson=${name}`)
         await waitForTypeface(page)
         for (const [at, question] of questions.entries()) {
-          const { form, offersSliders } = question
+          const { form } = question
           const text = texts[language].questions[at]
           await expect(scene).toHaveText(text.scene)
           await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
@@ -103,8 +127,7 @@ for (const language of LANGUAGES)
           await prime.tap()
           await expectInSight(stage.or(page.locator(BOTH_ANSWERS)).or(page.locator('.lesson-why h3')))
           await expect(page.locator('.lesson-why')).toContainText(text.why)
-          // The sliders add a row to the header.
-          if (!offersSliders) expect(await stage.boundingBox(), 'with the explanation').toEqual(box)
+          expect(await stage.boundingBox(), 'with the explanation').toEqual(box)
           if (at < questions.length - 1) await prime.tap()
         }
       })

@@ -9,10 +9,14 @@ import {
   firstStep,
   tickAfterConvergence,
 } from '../../src/lessons/trace-queries.ts'
+import { en as t } from '../../src/locales/en.ts'
+import { ageDistribution } from '../../src/model/simulated/age-distribution.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
 import { estimateRange, newestEntry } from '../../src/sim/trace/queries/node-tables.ts'
+import { visibleBins } from '../../src/views/spread/ages-section.tsx'
 import { slowTest } from '../support/cases.ts'
+import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { run } from './causes-support.ts'
 
@@ -136,7 +140,16 @@ slowTest('a killed node goes stale after 5 seconds, and is taken back after a re
   expect(tickAfterConvergence(played, 400)).not.toBe(null)
 })
 
-slowTest('about three times the timeout is needed, and detection is that much later', () => {
+slowTest('the bars end at 12 seconds, and a few timestamps get almost 15 seconds old', async () => {
+  const [short, long] = [14_750, 15_000].map((tFailMs) => playTask('patience', 62, { params: { tFailMs } }))
+  expect([short, long].map((played) => countFalsePositivesBetween(played, 0, Infinity))).toEqual([1, 0])
+  const shown = openLocalRun(long.scenario)
+  await drawAt(shown, lessons.patience[0].practice.startTick)
+  const { bins } = ageDistribution({ run: shown, frame: shown.frame, t })
+  expect(visibleBins(bins)).toHaveLength(12)
+})
+
+slowTest('each second of timeout delays the detection of n3 by a second', () => {
   const [short, long] = [14_000, 16_000].map((tFailMs) => playTask('patience', 62, { params: { tFailMs } }))
   expect(countFalsePositivesBetween(short, 0, Infinity)).toBeGreaterThan(0)
   expect(countFalsePositivesBetween(long, 0, Infinity)).toBe(0)
@@ -146,6 +159,13 @@ slowTest('about three times the timeout is needed, and detection is that much la
 slowTest('nobody detects the failure of the monitor', () => {
   const played = playTask('watchman', 80, { added: [{ at: 600, kind: 'restart', node: 0 }] })
   expect(firstEvent(played, 'first-noticed', 0)).toBe(null)
+})
+
+test('the restarted monitor counts on from its clock, in milliseconds', () => {
+  const { trace } = playTask('watchman', 32, { added: [{ at: 300, kind: 'restart', node: 0 }] })
+  const [before, after] = [199, 301].map((tick) => frameAt(trace, tick).stamps[0])
+  expect(before).toBeLessThanOrEqual(20)
+  expect(after / 1000).toBeCloseTo(7.5, 1)
 })
 
 slowTest('in the repaired ring, n5 detects n2 after a second timeout', () => {
@@ -172,12 +192,13 @@ slowTest('a short partition ends before most nodes are declared dead, and is for
   expect(Math.floor(tickAfterConvergence(played, 360) / 20)).toBe(49)
 })
 
-slowTest('the longer fixed timeout takes about as long to detect a crash on a fast network', () => {
-  const played = playTask('learning', 30, {
-    params: { tFailMs: 1700 },
-    actions: [{ at: 100, kind: 'kill', node: 1 }],
-  })
-  expect(msUntil(played, 100, 'first-noticed', 1) / 1000).toBeCloseTo(1.7, 0)
+slowTest('the longer fixed timeout takes almost twice as long to detect a crash on a fast network', () => {
+  const actions = [{ at: 100, kind: 'kill', node: 1 }]
+  const [before, after] = [900, 1700].map((tFailMs) =>
+    msUntil(playTask('learning', 30, { params: { tFailMs }, actions }), 100, 'all-noticed', 1),
+  )
+  expect(after - before).toBe(800)
+  expect(after / before).toBeCloseTo(2, 0)
 })
 
 slowTest('the paused node and the killed node are both declared dead', () => {

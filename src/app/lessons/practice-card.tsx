@@ -52,7 +52,7 @@ export function PracticeCard(props: Props) {
   const Task = practice.isDone ? RunTask : AnswerTask
   return (
     <>
-      <p>{texts.practice || lessons.tryAnything}</p>
+      {/* These come first, because a phone shows only the top of the card. */}
       {!counts && !isPreparing && result !== true && (
         <p className="lesson-away">{lessons.practice.onlySlider}</p>
       )}
@@ -61,6 +61,7 @@ export function PracticeCard(props: Props) {
           {lessons.practice.overshot}
         </p>
       )}
+      <p className="lesson-task">{texts.practice || lessons.tryAnything}</p>
       {isPresented || texts.practice === '' ? <OpenTask {...props} /> : <Task {...props} />}
     </>
   )

@@ -42,7 +42,7 @@ export const en: LessonText = {
   practice:
     'In round 20, the monitor is killed again. Press Play, and restart n0 once it is down. Watch whether the others detect its failure.',
   modelAnswer:
-    'No node detects it. The others only copy the monitor’s list, and nobody monitors the monitor.',
+    'No node detects it. The others only copy the monitor’s list, and nobody monitors the monitor. After the restart, n0’s heartbeat counter jumps into the thousands. It starts from the clock, in milliseconds, so that it exceeds every heartbeat from before the crash.',
   notes: {
     aim: 'A central monitor is fast and cheap, but nobody watches it. Its failure costs completeness, which is the reason to distribute detection.',
     mistakes: [

@@ -22,7 +22,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'This time all 32 nodes are healthy. Still, n12 presumes n5 dead: a false positive. With 8 nodes, that happens about twice in 40 rounds, on average. Among 32 nodes there are 18 times as many pairs.',
+        'This time all 32 nodes are healthy. Still, n1 presumes n0 dead: a false positive. With 8 nodes, that happens about twice in 40 rounds, on average. Among 32 nodes there are 18 times as many pairs.',
       question: 'How many false positives do 32 nodes produce in 40 rounds?',
       choices: [
         {
@@ -36,10 +36,10 @@ export const en: LessonText = {
         },
         { answer: 'Far more: each pair errs more often', reply: 'Correct.' },
       ],
-      happened: 'There were {alarms} in these 40 rounds, or 10 seconds.',
+      happened: 'There were {alarms} in 40 rounds, or 10 seconds.',
       picture:
         'The curves are the age of n0’s timestamp at n1. The boxes count the false positives of all pairs.',
-      why: 'In a larger cluster, a timestamp takes longer to spread. The old timestamp often expires before a newer one arrives. Completeness and detection time are unchanged, but accuracy has dropped. To restore it, the nodes must send more messages or use a longer timeout.',
+      why: 'In a larger cluster, a timestamp takes longer to spread. Any one pair still errs only now and then, but much more often than among 8 nodes. Over all pairs, that adds up. Completeness and detection time are unchanged, but accuracy has dropped. To restore it, the nodes must send more messages or use a longer timeout.',
       source: 'adapted from van Renesse et al. 1998',
     },
   ],
@@ -64,7 +64,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'n5’s last timestamp reaches the lines at different times, yet they turn stale together. Eight of the 32 nodes are shown.',
-      'With 32 nodes, one pair’s age comes closer to the timeout. The count below it is for all 992 pairs.',
+      'With 32 nodes, n0’s timestamp at n1 is older, and expires once. The count below it is for all 992 pairs.',
     ],
   },
 }

@@ -3,7 +3,6 @@
  * of nodes. But false positives increase with size, because updates take longer to spread.
  */
 
-import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import type { Lesson, LessonSetup } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
 import {
@@ -24,6 +23,10 @@ const ASK_AFTER_TICKS = 9
 const KILL = { at: KILLED_TICK, kind: 'kill', node: DEAD }
 const FROM_TICK = 300
 const TO_TICK = 700
+/** The pair that the second question names and charts. Both clusters have it. */
+const PAIR = { observer: 1, subject: 0 }
+/** Among 32 nodes, that pair has just had its only false positive. */
+const MISTAKEN_TICK = 322
 
 const scenario = (nodes: number, actions: readonly object[] = []): object => ({
   nodes,
@@ -76,19 +79,17 @@ export const lesson: Lesson = {
     },
     {
       ...healthy(32),
-      askedTick: FROM_TICK,
+      viewState: { view: 'graph', focus: PAIR.subject },
+      askedTick: MISTAKEN_TICK,
       lastRound: TO_TICK / 10,
       form: { kind: 'choice', choices: 3 },
       evidence: () => ({
         view: 'space-time',
-        focus: 0,
-        story: { observer: 1, rangeMs: [7500, 17_500], countMs: 17_500 },
+        focus: PAIR.subject,
+        story: { observer: PAIR.observer, rangeMs: [7500, 17_500], countMs: 17_500 },
         comparedWith: healthy(8),
       }),
       end: endAtTick(TO_TICK),
-      pauses: ({ trace }) => [
-        clusterEventsOf(trace).find(({ kind, tick }) => kind === 'false-alarm' && tick >= FROM_TICK) ?? null,
-      ],
       answer(played, tick) {
         const count = countFalsePositivesBetween(played, FROM_TICK, tick)
         if (count >= FAR_MORE_FROM) return [FAR_MORE]

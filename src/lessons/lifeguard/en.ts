@@ -21,7 +21,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'The same three nodes are slow, but all now use Lifeguard, the library memberlist’s extension of SWIM. Its suspicion timeout starts six times as long, and shrinks as other nodes confirm the suspicion. Also, a node that misses replies probes more slowly: local health awareness. Watch n11 again.',
+        'The same three nodes are slow, but all now use Lifeguard, the library memberlist’s extension of SWIM. A node now sets each suspicion timeout by how many other nodes confirm the suspicion. Also, a node that misses replies probes more slowly: local health awareness. Watch n11 again.',
       question: 'Will any healthy node be declared dead now?',
       choices: [
         { answer: 'No: the slow nodes wait long enough', reply: 'Correct.' },
@@ -32,7 +32,7 @@ export const en: LessonText = {
       ],
       happened: 'No healthy node was declared dead.',
       picture: 'The same race at n2. With Lifeguard, no other node confirms its suspicion of n11.',
-      why: 'The longer suspicion timeout does most of the work. Healthy nodes get their acks, so they do not confirm a slow node’s suspicion. Its timeout stays long, and the refutation arrives in time. After a real crash, everyone’s probes fail. Their confirmations soon shrink the timeout to about 4 seconds again.',
+      why: 'An unconfirmed suspicion lasts six times as long, and that does most of the work. Healthy nodes get their acks, and do not confirm a slow node’s suspicion. So the refutation arrives in time. After a real crash, everyone’s probes fail. Their confirmations soon shrink the timeout to about 4 seconds again.',
       source: 'Lifeguard: Dadgar et al. 2018',
     },
   ],

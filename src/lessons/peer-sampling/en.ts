@@ -19,6 +19,7 @@ export const en: LessonText = {
         { answer: 'It stays connected', reply: 'Correct.' },
       ],
       happened: 'All {largest} are connected, but {dead} of their links lead to dead nodes.',
+      picture: 'The solid links join the survivors. The dashed ones lead to dead nodes.',
       why: 'Swapping keeps each view close to a random sample of the cluster. So a survivor loses about half of its 8 links. The chance of losing all is below 1 in 256, and even then others probably know it. A few random links per node are enough to connect a graph.',
       source: 'Jelasity et al. 2007',
     },

@@ -24,7 +24,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'These nodes have no fixed timeout. Each records the intervals between a member’s heartbeats, and computes φ (phi): how unlikely the current silence is. φ = 1 means a chance of 1 in 10, and φ = 2 of 1 in 100. At φ = 8, the member is marked stale. Now the network slows down as before. Watch n2.',
+        'These nodes have no fixed timeout. Each records the intervals between a member’s heartbeats. It marks the member stale once a silence is too unlikely: 1 in 10⁸, written φ = 8 (phi). Now the network slows down as before. Watch n2.',
       question: 'What happens to the false positives now?',
       choices: [
         {
@@ -38,8 +38,8 @@ export const en: LessonText = {
       ],
       happened: 'False positives in each 7.5 seconds: {early}, then {middle}, then {late}.',
       picture:
-        'The dark line is n0’s timeout for n2. φ is checked once a round, so a brief crossing has no mark.',
-      why: 'At first the long gaps look very unlikely, so φ soon reaches 8. Those that end without a false positive are recorded, and the timeout grows with them. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
+        'The dark line is the silence at which φ is 8: n0’s timeout for n2. It is checked once a round, so a brief crossing has no mark.',
+      why: 'At first the long gaps look very unlikely, so they run past the timeout. Those that end without a false positive are recorded, and the timeout grows with them. The price is that a real failure would take longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
       earlier: [
         {
           question: 'What happens to the false positives now?',
@@ -54,9 +54,9 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'The timeout is fixed again. The chart shows the pair with the longest gap. Drag the Timeout slider up until the whole run has no false positives. What does that cost?',
+    'The timeout is fixed again. The chart shows the pair with the longest gap. Drag the Timeout slider up until the whole run has no false positives.',
   modelAnswer:
-    'A timeout of 1.7 seconds outlasts the longest gap between two heartbeats, which is just over 1.6. But detecting a crash then takes about that long, even while the network is fast.',
+    'A timeout of 1.7 seconds outlasts the longest gap between two heartbeats, which is just over 1.6. No node crashes in this run. If one did, its silence would have to climb to the same line, even on a fast network. That is the price: almost twice the wait.',
   earlierPractice: [
     'Here the timeout is fixed again, but at 2 seconds. Is that enough to avoid false positives? Press Play, and think about what it costs.',
   ],

@@ -5,9 +5,9 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'A rumour is spreading among 64 nodes. In every round, each node that knows it sends it to one random node. This is called push. More than half of the nodes already know the rumour.',
+        'A rumour is spreading among 64 nodes. In every round, each node that knows it sends it to one random node. This is called push. Just over half of the nodes, 34, already know the rumour.',
       question: 'How many more rounds until all nodes know it?',
-      hint: 'Count the nodes that do not know yet. Each round of push misses a third to a half of them.',
+      hint: 'Count the nodes that do not know yet. On average, a round of push misses about half of them.',
       mistakes: [
         'One half cannot tell the other in one round. Targets are random, so many messages go to nodes that know.',
       ],
@@ -19,19 +19,27 @@ export const en: LessonText = {
           question: 'How many more rounds until all nodes know it?',
           happened: 'Push took {rounds} to get from half of the nodes to all of them.',
         },
+        {
+          question: 'How many more rounds until all nodes know it?',
+          happened: 'Push took {rounds} to get from half of the nodes to all of them.',
+        },
       ],
       source: 'Demers et al. 1987',
     },
     {
       scene:
-        'Now no node sends the rumour unless it is asked. In every round, each node asks one random node for updates. This is called pull. Again, more than half of the nodes already know the rumour.',
+        'Now no node sends the rumour unless it is asked. In every round, each node asks one random node for updates. This is called pull. Again, 34 nodes already know the rumour.',
       question: 'How many rounds does pull need to get from half of the nodes to all of them?',
       hint: 'A node stays uninformed only if it asks another uninformed node. So their share is squared each round: 1/2, 1/4, 1/16.',
       mistakes: ['That is how long push takes. With pull, a node does not have to wait until it is picked.'],
       happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
-      picture: 'The two curves start alike. Each bracket begins in the first round past half.',
+      picture: 'The two curves start alike. Both brackets begin at 34 nodes, just over half.',
       why: 'With pull, the remaining nodes fetch the rumour themselves. Near the end, almost every node knows it, so almost every request succeeds. At the start, pull is no faster than push: both roughly double the informed nodes each round. Combining the two, called push-pull, is faster than either.',
       earlier: [
+        {
+          question: 'How many rounds does pull need to get from half of the nodes to all of them?',
+          happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
+        },
         {
           question: 'How many rounds does pull need to get from half of the nodes to all of them?',
           happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
@@ -61,7 +69,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The bars under the bracket: in the last round, 62 of 63 messages go to nodes that already know.',
+      'The bars under the bracket: in the last round, 60 of 62 messages go to nodes that already know.',
       'The two brackets. With pull, the dotted line shows that hardly a node asks in vain at the end. Work out ½, ¼, 1/16, 1/256 on the board.',
     ],
   },

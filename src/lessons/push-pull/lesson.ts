@@ -14,8 +14,8 @@ const RUMOUR = { member: 0, stamp: 1 }
 const NODES = 64
 const HALF = NODES / 2
 const CURVE = { view: 'spread', chart: 'curve' }
-/** With this seed, both runs are typical: they double at first, and part only in the second half. */
-const SEED = 299
+/** With this seed, both runs are typical, and pass half in the same round with the same number of nodes. */
+const SEED = 1002
 /** The two runs share a cursor, and push has reached all nodes by then. */
 const COMPARED_TICK = 110
 
@@ -38,7 +38,7 @@ const roundsFromHalf = (played: ScenarioTrace, tick: number): number => {
 }
 
 const question = (): Omit<Question, keyof LessonSetup | 'claim'> => ({
-  version: 2,
+  version: 3,
   // In both runs, more than half of the nodes know it by then, for the first time.
   askedTick: 60,
   lastRound: 40,

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These nodes run SWIM. Once a second, each pings one other node. Without an ack, it tries other paths before it suspects anyone. Suspicions spread on the pings, and last several seconds. n5 is about to be killed.',
+        'These nodes run SWIM. Once a second, each pings one other node, which answers with an ack. A missing ack can be the fault of the node or of the network path. A table lists each member as alive, suspect or dead. n5 is about to be killed.',
       question: 'In which order will these five things happen?',
       events: [
         'A timer runs out: n5 is declared dead',
@@ -16,12 +16,12 @@ export const en: LessonText = {
       ],
       happened: 'n5 was first suspected, and later declared dead.',
       picture: 'Read the five events from left to right, starting with n0’s ping.',
-      why: 'The ack may have been lost, so a ping-req asks three others to try: an indirect probe. That can fail too, so n5 is only suspected at first. Each node that learns of it starts a suspicion timer. Until the timer runs out, n5 can still show that it is alive.',
+      why: 'The ack may have been lost, so a ping-req asks three others to try: an indirect probe. That can fail too, so n5 is only suspected at first. The suspicion spreads on the pings, and each node that learns of it starts a suspicion timer. Until the timer runs out, n5 can still show that it is alive.',
       source: 'SWIM: Das et al. 2002',
     },
     {
       scene:
-        'This time n5 was not killed, but paused for 5 seconds. n3’s ping failed. Now the other tables show n5 as suspect, and their suspicion timers are running. n5 is about to resume. The number beside its state is its incarnation number. Only n5 can raise it, and only a higher one overrides a suspicion.',
+        'This time n5 was not killed, but paused for 5 seconds. n3’s ping failed. Now the other tables show n5 as suspect, and their suspicion timers are running. n5 is about to resume. Updates can arrive late and out of order. So each state has a version beside it, the incarnation number.',
       question: 'What makes the others list n5 as alive again?',
       choices: [
         {

@@ -9,9 +9,9 @@ export const en: LessonText = {
       question: 'At any one moment, what percentage of a node’s entries is stale, on average?',
       hint: 'Compare the timeout with the time to spread. After 5 seconds, a timestamp has reached most nodes, but not all.',
       mistakes: ['No node has failed, but a node cannot see that. It sees only the age of a timestamp.'],
-      happened: 'On average, {share} of the entries were wrongly stale.',
+      happened: 'On average, {share} were wrongly stale.',
       picture: 'The bars sort the entries by age. Those past the timeout add up to the answer.',
-      why: 'A timestamp ages while it travels from node to node. Gossip is random, so one sometimes turns 5 seconds old before a newer one arrives. A healthy member is then presumed dead: a false positive. The fewer false positives a failure detector produces, the higher its accuracy.',
+      why: 'A timestamp ages as it travels. Gossip is random, so one may turn 5 seconds old before a newer one arrives. A healthy member is then presumed dead: a false positive. The fewer of these, the higher a detector’s accuracy.',
       source: 'adapted from van Renesse et al. 1998',
     },
     {
@@ -22,16 +22,16 @@ export const en: LessonText = {
       mistakes: [
         'That is the share with 10 nodes. The timeout is the same, but a timestamp now takes longer to spread.',
       ],
-      happened: 'With {nodes}, {share} were wrongly stale on average.',
+      happened: 'With {nodes}, {share} were wrongly stale.',
       picture: 'With 40 nodes, the ages have moved past the same timeout.',
-      why: 'In a larger cluster, a timestamp needs more rounds to reach every node. It is older when it arrives, and often expires before the next one comes. So the right timeout depends on more than the network. To keep the same accuracy, the timeout must grow with the cluster.',
+      why: 'In a larger cluster, a timestamp needs more rounds to reach every node. It is older when it arrives, and often expires before the next one comes. To keep the same accuracy, the timeout must grow with the cluster.',
       source: 'adapted from van Renesse et al. 1998',
     },
   ],
   practice:
     'Of these 20 nodes, only n3 has failed. Drag the timeout’s line to the right until the whole run has no false positives. The last few are too rare for a bar. See how much later n3’s failure is detected.',
   modelAnswer:
-    'The timeout must exceed the greatest age that a healthy node’s timestamp reaches. Here that is about three times the original 5 seconds. Each second that you add delays the detection of n3 by a second.',
+    'The timeout must exceed the greatest age that a healthy node’s timestamp reaches. Here the bars end at 12 seconds, but a few timestamps get almost 15 seconds old. They are too rare for a bar. Each second that you add delays the detection of n3 by a second.',
   notes: {
     aim: 'A timeout must exceed the time that a heartbeat needs to spread. A shorter one detects failures sooner, but marks healthy members stale.',
     mistakes: [

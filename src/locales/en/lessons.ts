@@ -62,7 +62,7 @@ export const enLessonTitles: ByName<CourseHeading> = {
   },
   accused: {
     title: 'Lifeguard: slow nodes and false positives',
-    asks: 'Slow nodes suspect healthy ones. What protects the healthy ones?',
+    asks: 'A few nodes are slow. Who is declared dead, and what helps?',
     goal: 'Explain how Lifeguard keeps a slow node from evicting healthy ones.',
   },
   learning: {
@@ -187,7 +187,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   youSaid: (answer: string): string => `You said ${answer}.`,
   verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
   marking: {
-    estimate: 'An estimate may be off by a fifth, or by one step of the slider.',
+    estimate: 'An estimate may be off by a fifth, or by one step.',
     exact: 'This is no estimate, so only the nearest value counts.',
   },
   tooHigh: 'It is too high.',

@@ -77,8 +77,8 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `${COUNTERS} Its entry is then marked stale, is no longer sent to others, and is removed after another 8 seconds. n5 has just been killed. A minute later, does any node still list n5 as alive?`,
   ],
   suspicion: [
-    `${SWIM} Each node’s table holds a state for every member. Without an ack, a node tries other paths before it suspects anyone. Suspicions spread on the pings, and last several seconds. Node n5 is killed. In which order do these five things happen?`,
-    `${SWIM} Node n5 has been paused for 5 seconds. The others list it as suspect, and their suspicion timers are running. Only a higher incarnation number overrides a suspicion, and only n5 can raise its own. Then it resumes. What makes the others list n5 as alive again?`,
+    `${SWIM} A missing ack can be the fault of the node or of the network path. Each node’s table lists every member as alive, suspect or dead. Node n5 is killed. In which order do these five things happen?`,
+    `${SWIM} Node n5 has been paused for 5 seconds. The others list it as suspect, and their suspicion timers are running. Updates can arrive late and out of order, so each state has a version, the incarnation number. Then n5 resumes. What makes the others list n5 as alive again?`,
   ],
   cost: [
     'A cluster of 32 nodes uses all-to-all heartbeats: in every round, each node sends a heartbeat to every other node. How many messages does one node send per round?',
@@ -90,7 +90,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
   ],
   accused: [
     `${SWIM} ${SLOW} Will any healthy node be declared dead?`,
-    `${SWIM} ${SLOW} But all use Lifeguard: that suspicion timeout starts six times as long and shrinks as other nodes confirm the suspicion, and a node that misses replies probes more slowly. Will any healthy node be declared dead?`,
+    `${SWIM} ${SLOW} But all use Lifeguard: a node sets each suspicion timeout by how many other nodes confirm the suspicion, and a node that misses replies probes more slowly. Will any healthy node be declared dead?`,
   ],
   learning: [
     `Four times a second, each node sends a heartbeat to all the others. After 0.9 seconds without a heartbeat, a member is marked stale. ${DELAY}`,

@@ -59,7 +59,7 @@ export const zhLessonTitles: ByName<CourseHeading> = {
   },
   accused: {
     title: 'Lifeguard：慢节点与误报',
-    asks: '慢节点会怀疑正常节点，怎样避免误报？',
+    asks: '几个节点变慢了。谁会被判定失效？有什么对策？',
     goal: '解释 Lifeguard 如何防止慢节点把正常节点判定为失效。',
   },
   learning: {

@@ -32,7 +32,7 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
     share > 0 && share < 0.005 ? `<${format.percent(0.01)}` : format.percent(Math.round(100 * share) / 100)
   const timeout = useTimeout({ name: 'tFailMs', value: timeoutMs })
   const timeoutRounds = timeout.line / roundMs
-  const shown = bins.slice(0, bins.findLastIndex(({ live, stale }) => live + stale >= MIN_VISIBLE_SHARE) + 1)
+  const shown = visibleBins(bins)
   const all = shown.map(({ live, stale }, x) => ({
     x,
     y: live + stale,
@@ -78,6 +78,11 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
       <p>{sentence}</p>
     </section>
   )
+}
+
+/** Returns the bins that get a bar. */
+export function visibleBins(bins: AgeDistribution['bins']): AgeDistribution['bins'] {
+  return bins.slice(0, bins.findLastIndex(({ live, stale }) => live + stale >= MIN_VISIBLE_SHARE) + 1)
 }
 
 /** Keeps an axis's extent during a hold, and afterwards while it is within `tolerance` times what is needed. */

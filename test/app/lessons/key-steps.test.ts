@@ -50,7 +50,7 @@ async function playThrough({ run, session }) {
 /** For each question, what the caption says at each stop. Null stands for an end without a spotlight. */
 const STOPS = {
   noticing: [['they mark it stale'], [null]],
-  growing: [[null], ['stale', null]],
+  growing: [[null], [null]],
   watchman: [[null]],
   completeness: [['n4 marks it dead', null], [null], [null]],
   pause: [[null]],

@@ -68,12 +68,12 @@ test('every push informs a node or misses', async () => {
   const curve = readFollowedUpdate((await open(pushPull, 0, 'why')).run, t).curve()
   const counts = curve.counts.slice(1).map((after, round) => 2 * curve.counts[round] - after)
   expect(curve.missedCalls()).toEqual({ kind: 'push', counts })
-  expect(counts.at(-1)).toBe(62)
+  expect(counts.at(-1)).toBe(60)
 })
 
 test('the nodes that pulled in vain are those that still lack the rumour', async () => {
   const curve = readFollowedUpdate((await open(pushPull, 1, 'why')).run, t).curve()
-  const counts = curve.counts.slice(1, 9).map((after) => 64 - after)
+  const counts = curve.counts.slice(1, 10).map((after) => 64 - after)
   expect(curve.missedCalls()).toEqual({ kind: 'pull', counts })
 })
 

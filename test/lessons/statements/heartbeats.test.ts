@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
+import { changesBetween } from '../../../src/lessons/challenges/queries.ts'
 import { countFalsePositivesBetween, informedByRound } from '../../../src/lessons/trace-queries.ts'
 import { en } from '../../../src/locales/en.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
+import { STALE } from '../../../src/sim/core/members/belief.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { infectionIntervalsOf } from '../../../src/sim/trace/queries/infection.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -87,13 +89,13 @@ statements('patience', 1, {
     expect(reach.findIndex((nodes) => nodes >= 5)).toBe(3)
     expect(reach[6]).toBeGreaterThan(9)
   },
-  'On average, 10% of the entries were wrongly stale.': staleShare(10),
+  'On average, 10% were wrongly stale.': staleShare(10),
 })
 
 statements('patience', 2, {
   '5 to 6 seconds to reach half of them': (run) =>
     expect([5, 6]).toContain(reachByAge(run).findIndex((nodes) => nodes >= 20)),
-  'With 40 nodes, 53% were wrongly stale on average.': staleShare(53),
+  'With 40 nodes, 53% were wrongly stale.': staleShare(53),
 })
 
 statements('growing', 1, {
@@ -110,13 +112,31 @@ statements('growing', 1, {
   },
 })
 
+/** Those of the 40 rounds that the question counts. */
+const falsePositivesOf = (played) =>
+  [...changesBetween(played, 300, 700)].filter(({ belief }) => belief === STALE)
+
 statements('growing', 2, {
   'all 32 nodes are healthy': allRun,
-  'n12 presumes n5 dead': (run) => expect(run.holders(5, 'stale', run.asked)).toEqual([12]),
-  'There were 455 false positives in these 40 rounds, or 10 seconds.': (run) => {
-    expect(run.changes().filter(({ belief }) => belief === 'stale')).toHaveLength(455)
-    expect(run.evidence.story.rangeMs).toEqual([run.asked, run.end].map((tick) => 1000 * run.seconds(tick)))
-    expect(run.seconds(run.end - run.asked)).toBe(10)
+  'n1 presumes n0 dead': (run) => {
+    expect(run.holders(0, 'stale', run.asked)).toEqual([1])
+    expect(run.question.viewState.focus).toBe(0)
+  },
+  'n0’s timestamp at n1 is older, and expires once': (run) => {
+    expect(run.evidence).toMatchObject({ focus: 0, story: { observer: 1 } })
+    const ticks = falsePositivesOf(run).filter(({ observer, member }) => observer === 1 && member === 0)
+    expect(ticks.map(({ tick }) => tick)).toEqual([run.asked - 1])
+  },
+  'Any one pair still errs only now and then, but much more often than among 8 nodes': (run) => {
+    const perPair = (played) =>
+      falsePositivesOf(played).length / (played.trace.nodes * (played.trace.nodes - 1))
+    expect(perPair(run)).toBeLessThan(1)
+    expect(perPair(run)).toBeGreaterThan(5 * perPair(play(run.evidence.comparedWith, 70)))
+  },
+  'There were 455 false positives in 40 rounds, or 10 seconds.': (run) => {
+    expect(falsePositivesOf(run)).toHaveLength(455)
+    expect(run.evidence.story.rangeMs).toEqual([300, run.end].map((tick) => 1000 * run.seconds(tick)))
+    expect(run.seconds(run.end - 300)).toBe(10)
   },
 })
 

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { informedByRound } from '../../../src/lessons/trace-queries.ts'
 import { infectionIntervalsOf } from '../../../src/sim/trace/queries/infection.ts'
+import { sum } from '../causes-support.ts'
 import { lessons, playQuestion, statements } from './support.ts'
 
 const curveOf = (run) => informedByRound(run, run.question.viewState.followed, run.end)
@@ -11,7 +12,8 @@ const halfToAll = (rounds) => (run) =>
 
 function justOverHalf(run) {
   const curve = curveOf(run)
-  expect(curve.findIndex((known) => known > 32)).toBe(run.asked / 10)
+  expect(curve.findIndex((known) => known >= 32)).toBe(run.asked / 10)
+  expect(curve[run.asked / 10]).toBe(34)
 }
 
 /** The calls of the last round, and how many of them went to a node that knew. */
@@ -24,6 +26,14 @@ function lastRoundOf(run) {
 function mostlyWasted(run) {
   const { calls, wasted } = lastRoundOf(run)
   expect(wasted / calls).toBeGreaterThan(0.5)
+}
+
+/** Of the nodes that lack the rumour at the start of a round, the share that still do at its end, from a round on. */
+function missedShare(run, fromRound) {
+  const lacking = curveOf(run)
+    .slice(fromRound)
+    .map((known) => 64 - known)
+  return sum(lacking.slice(1)) / sum(lacking)
 }
 
 statements('rumour', 1, {
@@ -41,27 +51,32 @@ statements('rumour', 2, {
 })
 
 statements('asking', 1, {
-  'More than half of the nodes already know': justOverHalf,
+  'Just over half of the nodes, 34, already know': justOverHalf,
   'Push took 5 rounds to get from half of the nodes to all of them.': halfToAll(5),
-  'misses over a third of the remaining nodes on average': (run) => {
-    const lacking = curveOf(run)
-      .slice(6)
-      .map((known) => 64 - known)
-    const total = (counts) => counts.reduce((sum, count) => sum + count)
-    expect(total(lacking.slice(1)) / total(lacking)).toBeGreaterThan(1 / 3)
-  },
-  '62 of 63 messages': (run) => expect(lastRoundOf(run)).toEqual({ calls: 63, wasted: 62 }),
+  'On average, a round of push misses about half of them': (run) =>
+    expect(missedShare(run, 6)).toBeCloseTo(0.5, 1),
+  'Even near the end, a round misses over a third': (run) =>
+    expect(missedShare(run, 8)).toBeGreaterThan(1 / 3),
+  '60 of 62 messages': (run) => expect(lastRoundOf(run)).toEqual({ calls: 62, wasted: 60 }),
 })
 
 statements('asking', 2, {
-  'more than half of the nodes already know': justOverHalf,
-  'Pull took 2 rounds to get from half of the nodes to all of them.': halfToAll(2),
+  'Again, 34 nodes already know': justOverHalf,
+  'Both brackets begin at 34 nodes': (run) => {
+    expect(run.evidence.comparedWith.scenario).toEqual(lessons.asking[0].questions[0].scenario)
+    for (const one of [run, playQuestion('asking', 1)]) justOverHalf(one)
+  },
+  'their share is squared each round: 1/2, 1/4, 1/16': (run) => {
+    const lacking = curveOf(run).map((known) => 64 - known)
+    expect(lacking.slice(6, 9).map((nodes) => Math.round(64 / nodes))).toEqual([2, 4, 16])
+  },
+  'Pull took 3 rounds to get from half of the nodes to all of them.': halfToAll(3),
   'At the start, pull is no faster than push': (run) => {
-    expect(curveOf(run).slice(0, 5)).toEqual([1, 2, 4, 8, 17])
-    expect(curveOf(playQuestion('asking', 1)).slice(0, 5)).toEqual([1, 2, 4, 8, 16])
+    expect(curveOf(run).slice(0, 5)).toEqual([1, 2, 4, 6, 14])
+    expect(curveOf(playQuestion('asking', 1)).slice(0, 5)).toEqual([1, 2, 4, 7, 12])
   },
   'almost every request succeeds': (run) => {
-    const [before, after] = curveOf(run).slice(6)
+    const [before, after] = curveOf(run).slice(-2)
     expect((after - before) / (64 - before)).toBeGreaterThan(0.85)
   },
 })

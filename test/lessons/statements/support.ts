@@ -71,7 +71,7 @@ export function statements(name, number, checks) {
       test(quote, () => {
         const { text, happened } = shown()
         const note = lessons[name][1].en.notes.pointAt[number - 1]
-        expect([text.scene, happened, text.picture, text.why, note].join(' ')).toContain(quote)
+        expect([text.scene, text.hint, happened, text.picture, text.why, note].join(' ')).toContain(quote)
         const before = expect.getState().assertionCalls
         check(shown())
         expect(expect.getState().assertionCalls).toBeGreaterThan(before)
