@@ -24,7 +24,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'These nodes have no fixed timeout. Each records the intervals between a member’s heartbeats. It marks the member stale once a silence is too unlikely: 1 in 10⁸, written φ = 8 (phi). Now the network slows down as before. Watch n2.',
+        'These nodes have no fixed timeout. Each records the intervals between a member’s heartbeats, and computes φ (phi): how unlikely the current silence is. At φ = 8, a chance of 1 in 100 million, the member is marked stale. Now the network slows down as before. Watch n2.',
       question: 'What happens to the false positives now?',
       choices: [
         {

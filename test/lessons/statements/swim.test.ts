@@ -146,6 +146,8 @@ test.each([1, 2])('the slow nodes are marked when question %i is asked', async (
 statements('accused', 2, {
   'No healthy node was declared dead.': (run) =>
     expect(run.changes().filter(({ member, belief }) => member > 2 && belief === 'dead')).toEqual([]),
+  'An unconfirmed suspicion lasts six times as long': ({ scenario }) =>
+    expect(scenario.params.suspicionMaxMult).toBe(6),
   'the refutation arrives in time': (run) =>
     expect(atN2(run).map(({ belief }) => belief)).toEqual(['suspect', 'live']),
 })
@@ -176,6 +178,10 @@ statements('learning', 1, {
 })
 
 statements('learning', 2, {
+  'the silence at which φ is 8: n0’s timeout for n2': ({ scenario, evidence }) => {
+    expect(scenario.params.threshold).toBe(8)
+    expect(evidence).toMatchObject({ focus: 2, story: { observer: 0 } })
+  },
   'Those that end without a false positive are recorded': (run) => {
     const meanAt = (tick) => frameAt(run.trace, tick).notes[0][2]
     const revivals = run.changes(2).filter(({ observer, belief }) => observer === 0 && belief === 'live')
