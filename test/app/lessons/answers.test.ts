@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { formatAnswers } from '../../../src/app/lessons/answers.ts'
 import * as phi from '../../../src/lessons/phi-accrual/lesson.ts'
+import * as pushPull from '../../../src/lessons/push-pull/lesson.ts'
 import { lesson as rumour, texts } from '../../../src/lessons/rumour-spreading/lesson.ts'
 import { loadMessages } from '../../../src/locales/index.ts'
 
@@ -59,4 +60,15 @@ test('an answer to an earlier version of a question is quoted in that version’
     expect.stringContaining('There are a few at most, then they stop'),
     'False positives: 2 in total, 0 in the last 30 rounds.',
   ])
+})
+
+test('an answer to the earlier run of push and pull keeps that run’s result', async () => {
+  const earlier = [
+    null,
+    { guess: [2], figures: { rounds: { value: 2, unit: 'rounds' } }, version: 2 },
+  ] as const
+  const state = { guesses: [null, null], outcomes: [null, null], isFinished: false }
+  const t = await loadMessages('en')
+  const answers = formatAnswers(pushPull.lesson, pushPull.texts.en, state, t, [], '', 'current', earlier)
+  expect(answers).toMatch(/earlier version of the question\.\nYou said 2\srounds\.\nPull took 2\srounds/)
 })
