@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { capabilitiesOf } from '../../../src/model/capabilities.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
+import { overlayShapes } from '../../../src/views/graph/layers/overlay.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
 import { isUnsupported, viewsFor, whyUnsupported } from '../../../src/views/registry.ts'
 import { areasByLevel, drawGraph, labelsAt, textsOf } from '../../support/graph.ts'
@@ -127,4 +128,13 @@ test('a large overlay lists the selected node’s entries with their ages', asyn
   const { scene } = await drawGraph(run)
   const card = scene.groups.find(({ kind }) => kind === 'selected view')
   expect(textsOf(card.shapes).join('|')).toMatch(/^n0 knows\|age(\|n\d+\|\d+){8}$/)
+})
+
+test('the links between survivors lie above those to dead nodes, and are stronger', async () => {
+  const actions = [1, 3, 5, 7].map((node) => ({ at: 50, kind: 'kill', node }))
+  const more = { nodes: 32, params: { viewSize: 8, overlay: 'random' }, actions }
+  const { input } = await drawGraph(await open('peer-sampling', 100, more))
+  const [dead, live] = overlayShapes(input).filter(({ shape }) => shape === 'strokes')
+  expect([dead.ink, live.ink]).toEqual(['alarm', 'soft'])
+  expect(live.opacity).toBeGreaterThan(dead.opacity)
 })

@@ -42,12 +42,19 @@ export function overlayShapes(input: SceneInput): Shape[] {
   const thin = Math.sqrt(viewport.textScale)
   const faint = clamp(2.4 / Math.sqrt(links.length), 0.16, 0.3) * (own.length > 0 ? 0.6 : 1)
   const isLive = (link: Link): boolean => !isDead(link)
-  const live = { ink: 'soft', width: thin, opacity: faint, dash: [] } as const
-  const dead = { ink: 'alarm', width: thin, opacity: Math.min(1, 2.2 * faint), dash: DEAD_LINK_DASH } as const
+  const strong = 2.2 * faint
+  // The live links show whether the survivors are still connected, so they must not vanish under the dead ones.
+  const live = {
+    ink: 'soft',
+    width: thin,
+    opacity: links.some(isDead) ? 1.25 * strong : faint,
+    dash: [],
+  } as const
+  const dead = { ink: 'alarm', width: thin, opacity: strong, dash: DEAD_LINK_DASH } as const
   const bold = { width: 1.75 * thin, opacity: 1 }
   return [
-    ...arrows(input, others.filter(isLive), live),
     ...arrows(input, others.filter(isDead), dead),
+    ...arrows(input, others.filter(isLive), live),
     ...arrows(input, own.filter(isLive), { ...live, ...bold, ink: 'ink' }),
     ...arrows(input, own.filter(isDead), { ...dead, ...bold }),
   ]
