@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { describePractice, formatAnswers } from '../../../../src/app/lessons/answers.ts'
 import {
   answeredIn,
@@ -42,6 +42,11 @@ function stubStorage(stored: string | null): void {
 
 const holding = (...answers: unknown[]): string => JSON.stringify({ savedAt: 1, answers })
 
+// Node has no storage, so what an earlier test file saved is still pending, and would land in the stub.
+beforeEach(() => {
+  stubStorage(null)
+  retryPending()
+})
 afterEach(() => vi.unstubAllGlobals())
 
 test('questions count in order, once their answer is shown', () => {
