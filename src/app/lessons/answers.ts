@@ -10,6 +10,7 @@ import { showControls } from '../../sim/core/input/control-characters.ts'
 import {
   type EarlierPractice,
   hasPractised,
+  isStoredAnswer,
   type PracticeResult,
   type StoredAnswer,
   type StoredAnswers,
@@ -61,7 +62,7 @@ export function formatAnswers(
   return parts.join('\n\n')
 }
 
-/** Quotes an answer to an earlier version of a question, and its result, in that version's words. */
+/** Quotes the answers to earlier versions of a question, latest first, each with its result and in its version's words. */
 export function describeEarlierAnswer(
   question: Question,
   text: QuestionText,
@@ -77,6 +78,12 @@ export function describeEarlierAnswer(
     ...(wording.question === text.question ? [] : [wording.question]),
     guess ? lessons.youSaid(formatGuess(question, guess, wording, messages)) : lessons.noGuess,
     ...(figures ? [fillFigures(wording.happened, figures, messages)] : []),
+    ...describeEarlierAnswer(
+      question,
+      text,
+      isStoredAnswer(answer.earlier) ? answer.earlier : null,
+      messages,
+    ),
   ]
 }
 

@@ -72,3 +72,11 @@ test('an answer to the earlier run of push and pull keeps that run’s result', 
   const answers = formatAnswers(pushPull.lesson, pushPull.texts.en, state, t, [], '', 'current', earlier)
   expect(answers).toMatch(/earlier version of the question\.\nYou said 2\srounds\.\nPull took 2\srounds/)
 })
+
+test('answers to two earlier versions of a question are both quoted', async () => {
+  const earlier = [{ guess: [4], figures: null, version: 2, earlier: { guess: [9], figures: null } }]
+  const state = { guesses: [], outcomes: [] }
+  const t = await loadMessages('en')
+  const answers = formatAnswers(pushPull.lesson, pushPull.texts.en, state, t, [], '', 'current', earlier)
+  expect(answers.match(/You said \d/g)).toEqual(['You said 4', 'You said 9'])
+})

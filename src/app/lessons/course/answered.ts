@@ -215,7 +215,7 @@ const UNITS: Readonly<Record<FigureUnit, true>> = {
   count: true,
 }
 
-function isStoredAnswer(value: unknown): value is StoredAnswer {
+export function isStoredAnswer(value: unknown): value is StoredAnswer {
   const { guess, figures, version } = (value ?? {}) as Partial<StoredAnswer>
   const isFigure = (figure: Figure | null): boolean =>
     Number.isFinite(figure?.value) && Object.hasOwn(UNITS, figure?.unit ?? '')
