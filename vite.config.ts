@@ -27,7 +27,7 @@ const CHUNKS = [
   // would move the helpers that both use into a chunk of their own, and the first screen would wait for that too.
   { name: 'deflate', test: /src\/session\/share\/(deflate|short-link)\.ts/ },
   { name: 'playground', test: isPlayground },
-  { name: 'lessons', test: /src\/app\/lessons\/(?!exercises|challenge-panel)/ },
+  { name: 'lessons', test: /src\/app\/lessons\/(?!exercises|challenge-)/ },
   // Lessons, challenges and exercises come with their texts in every language, so they load only when one is opened.
   { name: 'course', test: /src\/(app\/)?lessons\// },
   { name: 'experiments', test: /src\/app\/experiments\// },

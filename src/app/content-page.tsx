@@ -57,8 +57,8 @@ interface CardProps extends ComponentProps<'li'> {
   readonly picture?: ReactNode
 }
 
-/** An item of a list with the class `cards`. */
-export function LinkCard({ to, title, about, remark, picture, ...attributes }: CardProps) {
+/** An item of a list with the class `cards`. Its children go below the link. */
+export function LinkCard({ to, title, about, remark, picture, children, ...attributes }: CardProps) {
   return (
     <li {...attributes}>
       <RouteLink to={to}>
@@ -67,6 +67,7 @@ export function LinkCard({ to, title, about, remark, picture, ...attributes }: C
         <span>{about}</span>
         {remark && <small>{remark}</small>}
       </RouteLink>
+      {children}
     </li>
   )
 }

@@ -1,7 +1,8 @@
 /** A challenge is a goal that the student reaches with faults or settings. The goal is checked against the trace. */
 import type { ActiveFault } from '../sim/core/actions/active-fault.ts'
 import type { Fault } from '../sim/core/actions/fault.ts'
-import type { Params } from '../sim/core/parameters/parameter.ts'
+import type { MainParameter } from '../sim/core/parameters/main-parameter.ts'
+import type { NumberParameter, Params } from '../sim/core/parameters/parameter.ts'
 import type { Frame } from '../sim/trace/frame.ts'
 import type { Evidence, Figure, Figures, LessonSetup, ScenarioTrace } from './lesson.ts'
 
@@ -10,8 +11,15 @@ export interface Challenge extends LessonSetup {
   readonly name: string
   /** The tick at which it opens, if it needs nodes that all know each other. */
   readonly startTick?: number
-  /** Whether the student may change the settings. The protocol, the number of nodes and the seed are always fixed. */
-  readonly isTunable?: boolean
+  /** The actions on its card. None may win with its starting values. */
+  readonly offers?: readonly Offer[]
+  /** By kind of fault: values that replace the fault menu's defaults, where those would win. */
+  readonly menuDefaults?: Readonly<Record<string, Params>>
+  /**
+   * The sliders on its card. With them, the student may change any setting but the protocol, the number of nodes and
+   * the seed.
+   */
+  readonly sliders?: readonly MainParameter[]
   /** Whether a second fault fails the attempt. Ending the first one does not. */
   readonly takesOneFault?: boolean
   /** Returns whether the student may use a fault. By default, all are allowed. */
@@ -19,8 +27,23 @@ export interface Challenge extends LessonSetup {
   /** Returns how the run stands towards the goal, or null while there is nothing to say. `judge` adds the rules above. */
   goal(attempt: Attempt): Goal | null
   readonly control?: Control
-  /** Progress figures, for the placeholders in the challenge's text. */
-  figures?(attempt: Attempt): Figures
+  readonly budget?: Budget
+}
+
+/** An action on a challenge's card. */
+export interface Offer {
+  /** The key of its label in the card's text. */
+  readonly name: string
+  /** What the student chooses. Their defaults are the starting values. */
+  readonly fields: readonly NumberParameter[]
+  /** Returns the unvalidated action, without its tick. */
+  action(values: Params): Params
+}
+
+/** A limit on the bytes that a node sends per second. */
+export interface Budget {
+  readonly limit: number
+  spent(attempt: Attempt): number
 }
 
 /** A second run with other parameters, which must withstand the same actions. */
@@ -47,8 +70,17 @@ export interface Goal {
   readonly isReached: boolean
   /** Why it has not been reached. */
   readonly miss?: Miss
-  /** The picture that shows a reached goal and its cause. */
-  readonly evidence?: Evidence
+  readonly explanation?: Explanation
+}
+
+/** Why this run reached the goal. */
+export interface Explanation {
+  /** Keys of `why` in the challenge's text: the sentences that are true of this run, in order. */
+  readonly reasons: readonly string[]
+  /** For the placeholders in those sentences, and in the text's `price`. */
+  readonly figures: Figures
+  /** The picture that shows what they name. */
+  readonly evidence: Evidence
 }
 
 /** A condition of the goal that the run does not meet. */
@@ -62,8 +94,8 @@ export interface Miss {
   readonly isFinal: boolean
 }
 
-export function goalReachedAt(tick: number, evidence: Evidence): Goal {
-  return { tick, isReached: true, evidence }
+export function goalReachedAt(tick: number, explanation: Explanation): Goal {
+  return { tick, isReached: true, explanation }
 }
 
 /** A condition that the run does not meet so far. */
@@ -77,6 +109,8 @@ export function failed(condition: string, tick: number | null = null, figures: F
 }
 
 export const nodeFigure = (value: number): Figure => ({ value, unit: 'node' })
+export const msFigure = (value: number): Figure => ({ value, unit: 'ms' })
+export const bytesFigure = (value: number): Figure => ({ value, unit: 'bytes' })
 export const countFigure = (value: number): Figure => ({ value, unit: 'count' })
 
 /** Returns whether any node matches the predicate. */

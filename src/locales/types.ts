@@ -104,12 +104,12 @@ export interface ChallengeText {
   readonly hint: string
   /** The steps, for a student whom the hint has not helped. */
   readonly solution: string
-  /** Why the usual solution works. */
-  readonly why: string
-  /** What is wrong, by the condition that the run does not meet. May have placeholders for its figures. */
+  /** The sentences from which a winning run's explanation is chosen. May have placeholders for its figures. */
+  readonly why: ByName<string>
+  /** What the solution costs. */
+  readonly price?: string
+  /** What has happened, by the condition that the run does not meet. It never gives the next move. */
   readonly misses: ByName<string>
-  /** Progress in figures; omitted where the graph shows it. */
-  readonly soFar?: string
   /** Shown when the fault also defeats the protocol that should withstand it. */
   readonly tooMuch?: string
   /** Shown when that protocol does withstand it, with the figures of its run. */

@@ -1,92 +1,23 @@
 /** The idea of each challenge wins, nothing else does, and every loss has a reason that is true of the run. */
 
 import { describe, expect, test } from 'vitest'
-import { attemptOf, controlRunOf, judge } from '../../src/lessons/challenges/judge.ts'
+import { faultChoicesFor } from '../../src/app/playground/faults/fault-choices.ts'
+import { defaultFaultDraft, parseFaultDraft } from '../../src/app/playground/faults/fault-draft.ts'
+import { attemptOf, judge } from '../../src/lessons/challenges/judge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
-import { fillFigures } from '../../src/lessons/lesson-text.ts'
-import { CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
-import { en } from '../../src/locales/en.ts'
-import { zh } from '../../src/locales/zh.ts'
+import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { createRng, pickSome } from '../../src/sim/core/math/rng.ts'
-import { isFailed, LIVE } from '../../src/sim/core/members/belief.ts'
+import { LIVE } from '../../src/sim/core/members/belief.ts'
+import { scenarioDeclaration } from '../../src/sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { slowTest } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
+import { act, attempt, both, delayed, range, skew, split, splitAndHeal } from './challenge-support.ts'
 
-const MAX_ROUNDS = 200
-const range = (length) => Array.from({ length }, (_, i) => i)
-
-/** Plays a move until it is decided. An action's `at` counts from `delay` rounds after the challenge has opened. */
-function attempt(name, { actions = [], params = {}, ...rest }, delay = 0) {
-  const challenge = CHALLENGES.find((one) => one.name === name)
-  const start = scenarioOf(challenge.scenario)
-  const { ticksPerRound } = start.params
-  const tick = (challenge.startTick ?? 0) + Math.round(delay * ticksPerRound)
-  const added = actions.map((action) => ({ ...action, at: tick + (action.at ?? 0) }))
-  const scenario = scenarioOf({
-    ...challenge.scenario,
-    ...rest,
-    params: rest.protocol ? {} : { ...challenge.scenario.params, ...params },
-    actions: [...start.actions, ...added].sort((a, b) => a.at - b.at),
-  })
-  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
-  const played = { scenario, trace: traceOf(scenario, []) }
-  const goalAt = (now?: number) => judge(challenge, start, attemptOf(played, LOCAL_REGISTRY.faults, now))
-  let goal = goalAt()
-  for (let round = 20; round <= MAX_ROUNDS && !goal?.isReached && !goal?.miss?.isFinal; round += 20) {
-    for (const chunk of engine.run(round * ticksPerRound)) played.trace.append(chunk)
-    goal = goalAt()
-  }
-  for (const miss of [goal?.miss, goalAt(tick + 1)?.miss]) if (miss) expectTrue(name, miss, played)
-  const endTick = goal?.isReached ? goal.tick : goal?.miss?.tick
-  if (endTick) expect(goalAt(endTick), 'the verdict needs nothing that comes later').toEqual(goal)
-  let verdict = goal?.isReached ? 'won' : (goal?.miss?.condition ?? 'nothing')
-  if (goal?.isReached && challenge.control) {
-    const other = controlRunOf(challenge.control, scenario, goal.tick)
-    const trace = traceOf(other.scenario, play(other.scenario, other.rounds))
-    if (!challenge.control.withstands({ scenario: other.scenario, trace })) verdict = 'control'
-  }
-  return { ...played, goal, goalAt, verdict }
-}
-
-/** What each reason says that its observer believes. */
-const STATED_BELIEFS = {
-  alarm: isFailed,
-  others: isFailed,
-  early: (belief) => !isFailed(belief),
-  merged: (belief) => belief === LIVE,
-  late: (belief) => belief !== LIVE,
-  unlisted: (belief) => belief !== LIVE,
-}
-
-function expectTrue(name, { condition, tick, figures }, { trace }) {
-  for (const t of [en, zh])
-    expect(
-      fillFigures(CHALLENGE_TEXTS[t.language][name].misses[condition] ?? '', figures, t),
-      condition,
-    ).toMatch(/^[^{}]+$/)
-  const { observer, node, count } = figures
-  const beliefOf = (one) => frameAt(trace, tick).beliefs[one * trace.nodes + node.value]
-  if (observer) expect(beliefOf(observer.value), condition).toSatisfy(STATED_BELIEFS[condition])
-  if (name === 'last' && (condition === 'early' || condition === 'tied'))
-    expect(
-      range(trace.nodes).filter((one) => frameAt(trace, tick).stamps[one * trace.nodes] !== 1).length,
-    ).toBe(count.value)
-  if (condition === 'believed')
-    expect(range(trace.nodes).filter((one) => one !== node.value && beliefOf(one) === LIVE)).toHaveLength(
-      count.value,
-    )
-}
-
-const act = (kind, fields = {}) => ({ actions: [{ kind, ...fields }] })
-const skew = (aheadMs, node = 3) => act('offset', { node, aheadMs })
-const delayed = (rounds, to = '3') => act('latency', { to, minTicks: 20 * rounds, maxTicks: 20 * rounds })
-const split = (rounds, members = '0-5') => act('partition', { members, forTicks: 20 * rounds })
-const both = (...moves) => ({ actions: moves.flatMap(({ actions }) => actions) })
-const splitAndHeal = (rounds, members = '0-5') => both(split(0, members), act('heal', { at: 20 * rounds }))
 const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000 }
+/** A move that puts another loss in the place of the challenge's own. */
+const otherLoss = (fields) => ({ ...act('loss', { at: 200, ...fields }), replaces: true })
 const SAFE = { tFailMs: 5000, fanout: 2 }
 
 function choicesFor(round) {
@@ -135,7 +66,7 @@ const IDEAS = {
   reunion: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(14, 36), side()),
   lifeguard: ({ between }) => delayed(between(5, 19), String(between(0, 11))),
   lossy: ({ between }) => ({
-    ...act('loss', { percent: between(20, 25) }),
+    ...otherLoss({ percent: between(20, 25) }),
     params: { tFailMs: 500 * between(7, 10), fanout: between(2, 4) },
   }),
   thrifty: ({ between }) => ({
@@ -147,8 +78,48 @@ test('the names under which challenges are linked and stored stay as they are', 
   expect(CHALLENGES.map(({ name }) => name)).toEqual(Object.keys(IDEAS))
 })
 
-describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick }) => {
+describe.each(CHALLENGES)('the challenge $name', (challenge) => {
+  const { name, scenario, startTick, offers = [], sliders = [], menuDefaults } = challenge
   const start = scenarioOf(scenario)
+
+  test('is lost by doing nothing', () => {
+    expect(attempt(name, {}).verdict).not.toBe('won')
+  })
+
+  test('has controls on its card, each with a label', () => {
+    expect(offers.length + sliders.length).toBeGreaterThan(0)
+    for (const offer of offers) expect(CHALLENGE_CARD.en.offers).toHaveProperty(offer.name)
+    for (const { name, minimum, maximum, step } of sliders) {
+      expect(start.params[name]).toBeGreaterThanOrEqual(minimum)
+      expect(start.params[name]).toBeLessThanOrEqual(maximum)
+      expect((start.params[name] - minimum) % step).toBe(0)
+    }
+  })
+
+  for (const offer of offers)
+    test(`is lost by "${offer.name}" with its starting values`, () => {
+      const action = offer.action(Object.fromEntries(offer.fields.map((field) => [field.name, field.default])))
+      const { verdict } = attempt(name, { actions: [action] })
+      expect(['won', 'waiting', 'forbidden', 'nothing']).not.toContain(verdict)
+    })
+
+  if (offers.length > 0)
+    slowTest('is not won by one click in the fault menu', () => {
+      const node = challenge.viewState.selected ?? challenge.viewState.focus ?? 0
+      const context = {
+        ...{ nodes: start.nodes, maxNodes: start.nodes, timeBase: start.params, defaults: menuDefaults },
+        ...{ truths: range(start.nodes).map(() => 'up'), inForce: [] },
+        holds: scenarioDeclaration(start, LOCAL_REGISTRY).holds,
+      }
+      const link = { kind: 'link', from: node, to: menuDefaults?.cut?.to ?? Number(node === 0) }
+      const actions = [{ kind: 'node', node }, link, { kind: 'cluster' }]
+        .flatMap((target) => faultChoicesFor(target, context))
+        .filter(({ fault }) => !fault.newcomer && challenge.allows?.(fault) !== false)
+        .map((one) => ({ kind: one.fault.kind, ...parseFaultDraft(one.fault, defaultFaultDraft(one, context)) }))
+      // A run that is still waiting might yet win.
+      const mayWin = (action) => ['won', 'waiting'].includes(attempt(name, { actions: [action] }).verdict)
+      expect(actions.filter(mayWin)).toEqual([])
+    })
 
   if (startTick)
     test('opens with nodes that all list each other as alive', () => {
@@ -162,7 +133,6 @@ describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick })
   })
 
   slowTest('is not won by doing nothing, by brute force, or with another protocol', () => {
-    const params = name === 'lossy' ? SAFE : {}
     const moves = [
       {},
       both(...range(start.nodes).map((node) => act('kill', { node }))),
@@ -171,7 +141,7 @@ describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick })
       split(0, '0,2,4,6,8'),
       { ...IDEAS[name](choicesFor(0)), protocol: name === 'last' ? 'timestamps' : 'rumour' },
     ]
-    const verdicts = moves.map((move) => attempt(name, { params, ...move }).verdict)
+    const verdicts = moves.map((move) => attempt(name, move).verdict)
     expect(verdicts).not.toContain('won')
     expect(verdicts.slice(1), 'each attempt is told why').not.toContain('nothing')
   })
@@ -182,6 +152,8 @@ test.each([
   ['liar', 'won', both(act('cut', { from: 1, to: 5 }), act('cut', { from: 0, to: 5, at: 200 }))],
   ['liar', 'believed', act('cut', { from: 1, to: 5 })],
   ['liar', 'believed', act('one-way', { from: 0, to: 5 })],
+  ['liar', 'believed', act('slow', { node: 5, every: 10 })],
+  ['liar', 'returned', act('slow', { node: 5, every: 50 })],
   ['liar', 'others', act('cut', { from: 0, to: 4 })],
   ['liar', 'forbidden', act('freeze', { node: 5, forTicks: 100 })],
   ['liar', 'won', act('cut', { from: 0, to: 5, at: -50 })],
@@ -211,7 +183,7 @@ test.each([
   ['undead', 'gone', both(act('kill', { node: 5 }), act('loss', { percent: 100 }))],
   ['parted', 'won', split(70)],
   ['parted', 'merged', split(3)],
-  ['parted', 'heal', split(0)],
+  ['parted', 'ready', split(0)],
   ['reunion', 'won', splitAndHeal(20)],
   ['reunion', 'early', split(5)],
   ['reunion', 'removed', split(60)],
@@ -219,13 +191,15 @@ test.each([
   ['lifeguard', 'few', delayed(1)],
   ['lifeguard', 'control', delayed(40)],
   ['lifeguard', 'forbidden', split(0)],
-  ['lossy', 'won', { ...act('loss', { percent: 20, at: -200, forTicks: 1000 }), params: SAFE }],
-  ['lossy', 'won', { ...act('loss', { percent: 20, to: '0-11' }), params: SAFE }],
-  ['lossy', 'loss', act('loss', { percent: 20, to: '0-10' })],
-  ['lossy', 'alarm', act('loss', { percent: 20 })],
-  ['lossy', 'unlisted', act('loss', { percent: 100, at: -200 })],
-  ['lossy', 'loss', both(act('loss', { percent: 20 }), act('heal', { at: 10 }))],
-  ['lossy', 'loss', act('loss', { percent: 10 })],
+  ['lossy', 'won', { params: SAFE }],
+  ['lossy', 'alarm', {}],
+  ['lossy', 'won', { ...otherLoss({ percent: 20, at: 0, forTicks: 1000 }), params: SAFE }],
+  ['lossy', 'won', { ...otherLoss({ percent: 20, to: '0-11' }), params: SAFE }],
+  ['lossy', 'loss', otherLoss({ percent: 20, to: '0-10' })],
+  ['lossy', 'alarm', otherLoss({ percent: 20 })],
+  ['lossy', 'unlisted', act('loss', { percent: 100 })],
+  ['lossy', 'loss', act('heal', { at: 10 })],
+  ['lossy', 'loss', otherLoss({ percent: 10 })],
   ['lossy', 'timeout', { params: { tFailMs: 60_000 } }],
   ['thrifty', 'won', { params: { ...ONCE_A_SECOND, fanout: 3 } }],
   ['thrifty', 'bytes', { params: { ...ONCE_A_SECOND, fanout: 5 } }],
@@ -272,7 +246,7 @@ slowTest('killing a node and waiting makes no zombie, whichever node and wheneve
 })
 
 slowTest('the slow node’s own run comes first, as the one without Lifeguard does in the lesson', () => {
-  expect(attempt('lifeguard', delayed(5)).goal.evidence).toMatchObject({ isComparedSecond: true })
+  expect(attempt('lifeguard', delayed(5)).goal.explanation.evidence).toMatchObject({ isComparedSecond: true })
 })
 
 test.each(CHALLENGES)('the first hint of $name asks a question, and names no control', ({ name }) => {
@@ -281,4 +255,16 @@ test.each(CHALLENGES)('the first hint of $name asks a question, and names no con
     expect(hint).not.toMatch(/“|settings|设置/)
     expect(solution).not.toBe('')
   }
+})
+
+test.each(CHALLENGES)('no status of $name gives the next move', ({ name }) => {
+  const statuses = ({ misses, tooMuch }) => [...Object.values(misses), tooMuch].join(' ')
+  expect(statuses(CHALLENGE_TEXTS.en[name])).not.toMatch(/Start again|Play on|Press|Resume|Open|must/)
+  expect(statuses(CHALLENGE_TEXTS.zh[name])).not.toMatch(/请|须/)
+})
+
+slowTest('the halves stay apart after 20 rounds often, and after 60 have removed each other', () => {
+  const reasonsAfter = (rounds) => range(10).map((delay) => attempt('parted', split(rounds), delay).goal.explanation?.reasons[0])
+  expect(reasonsAfter(20).filter(Boolean).length).toBeGreaterThanOrEqual(5)
+  expect(new Set(reasonsAfter(60))).toEqual(new Set(['removed']))
 })

@@ -1,7 +1,7 @@
 /** What the compiler cannot check: the keys of tables that are typed by name, and keys that replace each other. */
 
 import { expect, test } from 'vitest'
-import { CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
+import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { CODE_REFERENCE } from '../../src/locales/code-reference.ts'
 import { experimentsIn } from '../../src/locales/experiments.ts'
 import { findingsIn } from '../../src/locales/findings.ts'
@@ -25,6 +25,7 @@ const allMessages = async (language) => ({
   ...withTimeoutText(await loadMessages(language)),
   lazy: {
     challenges: CHALLENGE_TEXTS[language],
+    challengeCard: CHALLENGE_CARD[language],
     findings: findingsIn(await loadMessages(language)),
     experiments: experimentsIn(await loadMessages(language)),
     measure: measureIn(await loadMessages(language)),

@@ -1,17 +1,21 @@
-/** The side panel of a challenge: its goal, the student's progress and a hint. */
+/** The side panel of a challenge: its goal, its controls, the student's progress and a hint. */
 
 import { useEffect, useEffectEvent, useRef } from 'react'
-import type { Challenge, Miss } from '../../lessons/challenge.ts'
+import type { Challenge, Explanation, Miss } from '../../lessons/challenge.ts'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import { fillFigures, keepUnits } from '../../lessons/lesson-text.ts'
-import { CHALLENGE_TEXTS } from '../../locales/challenges.ts'
+import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../locales/challenges.ts'
+import type { ChallengeText } from '../../locales/types.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { useRun, useViewState } from '../../model/use-run.ts'
+import { usePlayer, useRun, useViewState } from '../../model/use-run.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
+import { createMenuDefaults } from '../playground/faults/menu-defaults.ts'
 import { useShellPreparing } from '../shell-mode.ts'
+import { ChallengeActions } from './challenge-actions.tsx'
+import { BudgetMeter, ChallengeSliders } from './challenge-settings.tsx'
 import { bringIntoView } from './in-sight.tsx'
 import { applyEvidence } from './lesson-evidence.ts'
 import { NextSteps } from './next-steps.tsx'
@@ -20,6 +24,7 @@ import { CHALLENGE_PREFIX, markCompleted } from './progress.ts'
 import { restartChallenge, useChallengeRun } from './use-challenge-run.ts'
 import { useGoal } from './use-goal.ts'
 import './lesson-panel.css'
+import './challenge-card.css'
 
 /** Opens the named challenge, or closes the panel if there is none. */
 export function ChallengePanel({ run, name }: LessonPanelProps) {
@@ -28,7 +33,7 @@ export function ChallengePanel({ run, name }: LessonPanelProps) {
   useEffect(() => {
     if (!challenge) page.route.navigate({}, { replace: true })
   }, [page, challenge])
-  return challenge ? <OpenChallenge run={run} challenge={challenge} /> : null
+  return challenge ? <OpenChallenge key={name} run={run} challenge={challenge} /> : null
 }
 
 interface OpenProps extends Omit<LessonPanelProps, 'name'> {
@@ -46,24 +51,30 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const isLoaded = useChallengeRun(run, challenge, title)
   useShellPreparing(!isLoaded)
   useTopic(run, challenge, isLoaded)
-  const { goal, figures, actions, withstands, controlFigures } = useGoal(run, challenge, isLoaded)
+  useMenuDefaults(challenge)
+  useGraphInSight(run)
+  const { goal, spent, actions, withstands, controlFigures } = useGoal(run, challenge, isLoaded)
   const reachedTick = goal?.isReached ? goal.tick : null
   const isWon = reachedTick !== null && withstands === true
-  // Before the first action there is no attempt to comment on, and the panel says how to begin.
-  const isUnderWay = actions > 0 || typeof goal?.tick === 'number'
+  // Before the first action there is no attempt to comment on.
+  const hasPlayed = usePlayer(run, ({ cursorTick }) => cursorTick > 0)
+  const isUnderWay = actions > 0 || (hasPlayed && typeof goal?.tick === 'number')
   const miss = goal?.miss?.isFinal || isUnderWay ? goal?.miss : undefined
   const isLost = miss?.isFinal === true || (reachedTick !== null && withstands === false)
+  const explanation = isWon ? goal?.explanation : undefined
   const onWin = useEffectEvent(() => {
     markCompleted(page, CHALLENGE_PREFIX + challenge.name)
     run.viewState.dispatch({ type: 'select', node: null })
-    if (goal?.evidence) void applyEvidence(run, goal.evidence)
     // An action can leave the cursor within the tick that reaches the goal.
     if (reachedTick !== null && run.player.store.get().cursorTick < reachedTick)
       void run.player.seek(reachedTick)
+    if (explanation) void applyEvidence(run, explanation.evidence)
   })
+  // A slider can lead from one winning run straight to another, which has its own picture.
+  const winningRun = explanation && JSON.stringify(explanation.figures)
   useEffect(() => {
-    if (isWon) onWin()
-  }, [isWon])
+    if (winningRun) onWin()
+  }, [winningRun])
   const place = useRef<HTMLDivElement>(null)
   // While an attempt goes on, the graph matters more than the comment on it.
   useEffect(() => {
@@ -75,36 +86,56 @@ function OpenChallenge({ run, challenge }: OpenProps) {
       const reason = fillFigures(text?.misses[miss.condition] ?? '', miss.figures, messages)
       return `${miss.isFinal ? t.failed : t.unmet} ${reason}`
     }
-    if (reachedTick === null) return challenge.isTunable ? t.notYetSet : t.notYet
+    if (reachedTick === null) return t.unmet
     if (withstands === null) return t.comparing
     if (!withstands) return `${t.failed} ${text?.tooMuch}`
     return t.won(roundOf(reachedTick, runTimeBase(run)), actions)
   }
   const unwonClass = isLost ? 'lesson-away' : 'note'
+  const again = (
+    <button
+      type="button"
+      // A slider runs the attempt again by itself, and starting again would reset it.
+      className={isLost && !challenge.sliders ? 'lesson-again prime' : 'lesson-again'}
+      onClick={() => void restartChallenge(run, challenge)}
+    >
+      {t.again}
+    </button>
+  )
   return (
-    <section className="lesson" aria-label={title}>
+    <section className="lesson challenge" aria-label={title}>
       <LessonHeader title={t.one} leave={t.leave} close={() => page.route.navigate({})} />
       <div className="lesson-place" data-node-actions={hasSelection} ref={place}>
         <h2>{title}</h2>
         <p>{text?.goal}</p>
+        {isLoaded && challenge.offers && (
+          <ChallengeActions
+            run={run}
+            offers={challenge.offers}
+            canAct={!isLost && !(challenge.takesOneFault && actions > 0)}
+            hidden={isWon}
+          />
+        )}
+        {isLoaded && challenge.sliders && <ChallengeSliders run={run} ranges={challenge.sliders} />}
+        {challenge.budget && <BudgetMeter spent={spent ?? 0} limit={challenge.budget.limit} />}
         <p role="status" className={isWon ? 'lesson-happened' : unwonClass}>
           {keepUnits(statusText())}
         </p>
-        {miss && <GoToMiss run={run} miss={miss} />}
-        {isWon && controlFigures && <p>{fillFigures(text?.withstood ?? '', controlFigures, messages)}</p>}
-        {isWon && (
-          <p className="lesson-why">
-            <strong>{t.why}</strong>
-            {text?.why}
-          </p>
+        {!isWon && (
+          <div className="challenge-retry">
+            {again}
+            {miss && <GoToMiss run={run} miss={miss} />}
+          </div>
         )}
-        {figures && text?.soFar && <p>{fillFigures(text.soFar, figures, messages)}</p>}
+        {isWon && controlFigures && <p>{fillFigures(text?.withstood ?? '', controlFigures, messages)}</p>}
+        {explanation && text && <WhyItWorks text={text} explanation={explanation} />}
         {isWon ? (
           <>
             <NextSteps after={CHALLENGE_PREFIX + challenge.name} />
             <button type="button" onClick={() => page.open({ kind: 'share', content: 'run' })}>
               {messages.dialogs.share}
             </button>
+            {again}
           </>
         ) : (
           <details>
@@ -116,16 +147,33 @@ function OpenChallenge({ run, challenge }: OpenProps) {
             </details>
           </details>
         )}
-        <button
-          type="button"
-          className={isLost ? 'lesson-again prime' : 'lesson-again'}
-          onClick={() => void restartChallenge(run, challenge)}
-        >
-          {t.again}
-        </button>
         <SelectedNodePanel run={run} />
       </div>
     </section>
+  )
+}
+
+function WhyItWorks({
+  text,
+  explanation,
+}: {
+  readonly text: ChallengeText
+  readonly explanation: Explanation
+}) {
+  const messages = useMessages()
+  const card = CHALLENGE_CARD[messages.language]
+  const fill = (sentence = ''): string => fillFigures(sentence, explanation.figures, messages)
+  return (
+    <div className="lesson-why">
+      <strong>{messages.lessons.challenges.why}</strong>
+      <p>{explanation.reasons.map((reason) => fill(text.why[reason])).join(messages.steps.space)}</p>
+      {text.price && (
+        <>
+          <strong>{card.price}</strong>
+          <p>{fill(text.price)}</p>
+        </>
+      )}
+    </div>
   )
 }
 
@@ -143,6 +191,25 @@ function GoToMiss({ run, miss: { tick, figures } }: { readonly run: RunHandle; r
       {t.goTo}
     </button>
   )
+}
+
+function useMenuDefaults({ menuDefaults }: Challenge): void {
+  const page = usePage()
+  useEffect(() => {
+    const defaults = page.feature(createMenuDefaults)
+    defaults.current = menuDefaults
+    return () => {
+      defaults.current = undefined
+    }
+  }, [page, menuDefaults])
+}
+
+/** On a phone, the student has scrolled down to the controls by the time the run plays. */
+function useGraphInSight(run: RunHandle): void {
+  const isPlaying = usePlayer(run, ({ playing }) => playing)
+  useEffect(() => {
+    if (isPlaying) scrollTo(0, 0)
+  }, [isPlaying])
 }
 
 /** An action, or new settings, would turn the page away from the member or the update that the challenge names. */

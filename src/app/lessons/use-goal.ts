@@ -18,7 +18,8 @@ interface ControlResult {
 interface Progress extends ControlResult {
   /** How the run stands at the cursor. */
   readonly goal: Goal | null
-  readonly figures: Figures | undefined
+  /** How much of the challenge's budget the run has spent by then. */
+  readonly spent: number | undefined
   /** The number of the student's actions, up to the goal if that has been reached. */
   readonly actions: number
 }
@@ -41,12 +42,12 @@ export function useGoal(run: RunHandle, challenge: Challenge, isLoaded: boolean)
   )
   const stopTick = (ahead?.isReached ? ahead.tick : ahead?.miss?.tick) ?? null
   const isAtStop = usePlayer(run, ({ cursorTick }) => stopTick !== null && cursorTick >= stopTick)
-  const { goal, figures } = useMemo(() => {
-    if (!isLoaded) return { goal: null, figures: undefined }
+  const { goal, spent } = useMemo(() => {
+    if (!isLoaded) return { goal: null, spent: undefined }
     const attempt = attemptOf(played, run.registry.faults, tick)
     return {
       goal: isAtStop ? ahead : judge(challenge, start, attempt),
-      figures: challenge.figures?.(attempt),
+      spent: challenge.budget?.spent(attempt),
     }
   }, [run, challenge, start, played, isLoaded, tick, isAtStop, ahead])
   const goalTick = ahead?.tick ?? null
@@ -56,7 +57,7 @@ export function useGoal(run: RunHandle, challenge: Challenge, isLoaded: boolean)
   const reachedTick = goal?.isReached ? goal.tick : null
   const control = useControlRun(run, challenge.control, scenario, reachedTick)
   const counted = scenario.actions.filter(({ at }) => reachedTick === null || at < reachedTick)
-  return { goal, figures, ...control, actions: counted.length - start.actions.length }
+  return { goal, spent, ...control, actions: Math.max(0, counted.length - start.actions.length) }
 }
 
 /** A browser may terminate a worker, but hardly this many times in a row. */

@@ -1,14 +1,37 @@
 /** A challenge about the order in which a rumour spreads. */
 import { frameAt } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
-import { type Challenge, countFigure, failed, goalReachedAt, nodeFigure, unmet } from '../challenge.ts'
+import { type Infection, infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
+import {
+  type Attempt,
+  type Challenge,
+  countFigure,
+  type Explanation,
+  failed,
+  goalReachedAt,
+  nodeFigure,
+  unmet,
+} from '../challenge.ts'
+import { durationBetween } from '../trace-queries.ts'
+import { holdupOf, messagesBetween } from './causes.ts'
+import { delay, isolate, pause } from './offers.ts'
 import { rangeAround } from './queries.ts'
 
 /** For how many rounds a node repeats the rumour. */
 const PERSISTENCE = 100
 const LAST = 7
 const RUMOUR = { member: 0, stamp: 1 }
+
+/** Says how the rumour reached n7 in the end. */
+function explainLast(attempt: Attempt, { tick, from, sentTick }: Infection): Explanation {
+  const lost = messagesBetween(attempt, 0, tick).filter(({ to, fate }) => to === LAST && fate === 'lost')
+  const way = holdupOf(attempt, LAST, sentTick, tick) ?? (lost.length > 0 ? 'repeated' : 'first')
+  return {
+    reasons: ['around', way],
+    figures: { sender: nodeFigure(from), wait: durationBetween(attempt, sentTick, tick) },
+    evidence: { view: 'space-time', followed: RUMOUR, story: { rangeMs: rangeAround(attempt, 0, tick) } },
+  }
+}
 
 /** Make n7 the last node to receive the rumour. */
 export const last: Challenge = {
@@ -23,18 +46,20 @@ export const last: Challenge = {
   // On a phone, only a selected node has room for its name.
   viewState: { view: 'graph', followed: RUMOUR, selected: LAST },
   roundsPerSecond: 2,
+  offers: [pause(LAST, 50), isolate(LAST, 50), delay('to', LAST, 10)],
   goal(attempt) {
     const { trace, faults, now } = attempt
     const { nodes, ticksPerRound } = trace
     const infections = infectionIntervalsOf(trace, RUMOUR.member, RUMOUR.stamp, now)
       .map(({ infection }) => infection)
       .filter(({ tick }) => tick < now)
-    const heard = infections.find(({ node }) => node === LAST)?.tick
-    const earlier = infections.filter(({ tick }) => tick < (heard ?? now))
+    const arrival = infections.find(({ node }) => node === LAST)
+    const heard = arrival?.tick ?? now
+    const earlier = infections.filter(({ tick }) => tick < heard)
     // A node that restarts hears the rumour again.
     const notBefore = nodes - 1 - new Set(earlier.map(({ node }) => node)).size
     const count = countFigure(notBefore)
-    if (heard !== undefined) {
+    if (arrival) {
       // The picture of that moment includes those that heard in the same tick.
       const holders = new Set(infections.filter(({ tick }) => tick <= heard).map(({ node }) => node))
       const lacking = nodes - holders.size
@@ -43,8 +68,7 @@ export const last: Challenge = {
       // At the end of the round, the counter agrees with the number of rounds that the rumour took.
       const endTick = (Math.floor(heard / ticksPerRound) + 1) * ticksPerRound
       if (now < endTick) return { ...unmet('heard'), tick: endTick }
-      const story = { rangeMs: rangeAround(attempt, 0, heard) }
-      return goalReachedAt(endTick, { view: 'space-time', followed: RUMOUR, story })
+      return goalReachedAt(endTick, explainLast(attempt, arrival))
     }
     // Any other fault may keep a message or a sender waiting.
     const areOnlyLost = faults.every(({ fault }) => fault.category === 'omission' || fault.kind === 'kill')

@@ -1,18 +1,25 @@
 /** Challenges in which the student causes false positives. */
 
-import type { Fault } from '../../sim/core/actions/fault.ts'
-import { DEAD, isFailed, LIVE } from '../../sim/core/members/belief.ts'
+import type { Action, Fault } from '../../sim/core/actions/fault.ts'
+import { DEAD, isFailed, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
+import { createNodeClock } from '../../sim/core/time/node-clock.ts'
+import { MONITOR } from '../../sim/protocols/central.ts'
 import {
   type Attempt,
   type Challenge,
   countFigure,
+  type Explanation,
   failed,
   type Goal,
   goalReachedAt,
+  msFigure,
   nodeFigure,
   unmet,
 } from '../challenge.ts'
-import type { Evidence, ScenarioTrace } from '../lesson.ts'
+import type { ScenarioTrace } from '../lesson.ts'
+import { durationBetween } from '../trace-queries.ts'
+import { lastHeard, messagesBetween } from './causes.ts'
+import { cut, delay, drift, setClock, slow } from './offers.ts'
 import {
   type Change,
   changesBetween,
@@ -37,7 +44,12 @@ function deadlineOf(attempt: Attempt, waitMs: number): number {
 }
 
 /** The goal that all nodes give up on one member, and on no other. */
-function singledOut(attempt: Attempt, victim: number, waitMs: number, story: Evidence['story']): Goal | null {
+function singledOut(
+  attempt: Attempt,
+  victim: number,
+  waitMs: number,
+  explain: (tick: number) => Explanation,
+): Goal | null {
   const [first] = attempt.faults
   if (!first) return null
   const deadline = deadlineOf(attempt, waitMs)
@@ -49,18 +61,40 @@ function singledOut(attempt: Attempt, victim: number, waitMs: number, story: Evi
   for (const tick of roundEnds(attempt, first.from)) {
     const entries = entriesAt(attempt, tick)
     const [believers, bystander] = [believersIn(entries), entries.find(isBystander)]
-    if (believers === 0 && !bystander) {
-      const rangeMs = rangeAround(attempt, first.from, tick)
-      return goalReachedAt(tick, { view: 'space-time', focus: victim, story: { ...story, rangeMs } })
-    }
+    if (believers === 0 && !bystander) return goalReachedAt(tick, explain(tick))
     if (tick < deadline) continue
     if (bystander) return failed('others', tick, pairFigures(bystander))
-    return failed('believed', tick, { node, count: countFigure(believers) })
+    const hasReturned = [...changesBetween(attempt, first.from, tick)].some(
+      ({ member, from, belief }) => member === victim && isFailed(from) && belief === LIVE,
+    )
+    return failed(hasReturned ? 'returned' : 'believed', tick, { node, count: countFigure(believers) })
   }
   return unmet('waiting', { node, count: countFigure(believersIn(entriesAt(attempt, attempt.now))) })
 }
 
 const VICTIM = 5
+
+/** Says what became of n5's heartbeats before the monitor's verdict. */
+function explainLiar(attempt: Attempt, tick: number): Explanation {
+  const verdict = [...changesBetween(attempt, 0, tick)].findLast(
+    ({ observer, member, belief }) => observer === MONITOR && member === VICTIM && belief === DEAD,
+  )
+  const verdictTick = verdict?.tick ?? tick
+  const heardTick = lastHeard(attempt, MONITOR, VICTIM, verdictTick).tick
+  const beats = messagesBetween(attempt, heardTick, verdictTick).filter(({ from }) => from === VICTIM)
+  const fates = new Set(beats.map(({ fate }) => fate))
+  const cause = (): string => {
+    if (beats.length === 0) return 'unsent'
+    if (fates.has('read')) return 'ignored'
+    return fates.has('lost') ? 'lost' : 'late'
+  }
+  const rangeMs = rangeAround(attempt, heardTick, tick)
+  return {
+    reasons: ['silence', cause(), 'trusted'],
+    figures: { silence: durationBetween(attempt, heardTick, verdictTick) },
+    evidence: { view: 'space-time', focus: VICTIM, story: { omit: ['values'], rangeMs } },
+  }
+}
 
 /** Make the central monitor convince all nodes that n5 is dead while it is running. */
 export const liar: Challenge = {
@@ -70,7 +104,9 @@ export const liar: Challenge = {
   startTick: 50,
   roundsPerSecond: 2,
   allows: ({ category }) => category !== 'process',
-  goal: (attempt) => singledOut(attempt, VICTIM, 3000, { omit: ['values'] }),
+  offers: [cut('cut', VICTIM, VICTIM + 1), delay('from', VICTIM, 10), slow(VICTIM, 20)],
+  menuDefaults: { cut: { to: VICTIM + 1 } },
+  goal: (attempt) => singledOut(attempt, VICTIM, 3000, (tick) => explainLiar(attempt, tick)),
 }
 
 /** Timestamp gossip on a network that works. Only the clocks can be tampered with. */
@@ -89,13 +125,22 @@ export const buried: Challenge = {
   name: 'buried',
   roundsPerSecond: 4,
   takesOneFault: true,
+  offers: [setClock(3, 1000), drift(3, 100)],
   goal(attempt) {
     const [first] = attempt.faults
     if (first?.fault.category !== 'clock') return null
     const { aheadMs, ppt } = first.action
     const node = Number(first.action.node)
     if (Number(aheadMs ?? ppt) > 0) return failed('ahead', null, { node: nodeFigure(node) })
-    return singledOut(attempt, node, CLOCK_WAIT_MS, { observer: node === 0 ? 1 : 0 })
+    return singledOut(attempt, node, CLOCK_WAIT_MS, (tick) => ({
+      reasons: [first.action.kind === 'offset' ? 'still' : 'lagging', 'expired'],
+      figures: { node: nodeFigure(node) },
+      evidence: {
+        view: 'space-time',
+        focus: node,
+        story: { observer: node === 0 ? 1 : 0, rangeMs: rangeAround(attempt, first.from, tick) },
+      },
+    }))
   },
 }
 
@@ -112,11 +157,32 @@ function disagreementsIn(entries: readonly Entry[]): string[] {
     )
 }
 
+/** Of the disagreements that have lasted, explains the one whose two clocks are furthest apart. */
+function explainQuarrel(attempt: Attempt, keys: readonly string[], tick: number): Explanation {
+  const { scenario, faults } = attempt
+  const clockOf = (node: number): number => createNodeClock(faults, node, scenario.params).at(tick - 1)
+  const disagreements = keys.map((key) => {
+    const [observer = 0, believer = 0, member = 0] = key.split(' ').map(Number)
+    return { observer, believer, member, skewMs: clockOf(observer) - clockOf(believer) }
+  })
+  const widest = disagreements.reduce((one, other) => (other.skewMs > one.skewMs ? other : one))
+  const isShunned = entriesAt(attempt, tick).every(({ member, belief }) => member !== widest.observer || isFailed(belief))
+  const causes = widest.skewMs > 0 ? ['skewed'] : [...(isShunned ? ['shunned'] : []), 'unshared']
+  return {
+    reasons: ['verdicts', ...causes, 'rows'],
+    figures: { ...pairFigures(widest), believer: nodeFigure(widest.believer), skew: msFigure(widest.skewMs) },
+    evidence: { view: 'matrix', focus: widest.member },
+  }
+}
+
 /** Make two running nodes disagree about a third for fifty rounds, by setting a clock ahead. */
 export const quarrel: Challenge = {
   ...WRONG_CLOCKS,
   name: 'quarrel',
   roundsPerSecond: 8,
+  // Any drift wins in the end, if it goes on for long enough.
+  offers: [setClock(3, 1000), drift(3, 0)],
+  menuDefaults: { offset: { aheadMs: 1000 }, drift: { ppt: 0 } },
   goal(attempt) {
     const [first] = attempt.faults
     if (!first) return null
@@ -131,7 +197,10 @@ export const quarrel: Challenge = {
       streaks = new Map(keys.map((key) => [key, (streaks.get(key) ?? 0) + 1]))
       current = Math.max(0, ...streaks.values())
       longest = Math.max(longest, current)
-      if (current >= DISAGREEMENT_ROUNDS) return goalReachedAt(tick, { view: 'matrix' })
+      if (current >= DISAGREEMENT_ROUNDS) {
+        const lasting = keys.filter((key) => streaks.get(key) === current)
+        return goalReachedAt(tick, explainQuarrel(attempt, lasting, tick))
+      }
       if (current === 0 && tick >= deadline)
         return failed(longest === 0 ? 'agreed' : 'brief', tick, {
           rounds: { value: longest, unit: 'rounds' },
@@ -143,6 +212,8 @@ export const quarrel: Challenge = {
 
 const MIN_DECLARED_DEAD = 5
 const LIFEGUARD_WAIT_MS = 30_000
+/** Without a delay, a suspicion reaches its member and is refuted within this time. */
+const REFUTATION_ROUNDS = 3
 const LIFEGUARD = { awareness: true, dynamicSuspicion: true, buddy: true }
 export const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
 
@@ -154,6 +225,42 @@ function firstDeaths(played: ScenarioTrace, toTick: number): Change[] {
     if (deaths.size === MIN_DECLARED_DEAD) break
   }
   return [...deaths.values()]
+}
+
+/** Tells of one verdict. The picture goes on until a refutation, however delayed, can have arrived. */
+function explainLifeguard(attempt: Attempt, deaths: readonly Change[], goalTick: number): Explanation {
+  const { scenario, faults, trace } = attempt
+  const verdictsOf = (node: number): number => deaths.filter(({ observer }) => observer === node).length
+  // The slow node reaches most verdicts. Its first follows a probe that the run with Lifeguard makes too.
+  const death = deaths.reduce((one, other) =>
+    verdictsOf(other.observer) > verdictsOf(one.observer) ? other : one,
+  )
+  const { observer, member } = death
+  const suspicion = [...changesBetween(attempt, 0, death.tick)].findLast(
+    (change) => change.observer === observer && change.member === member && change.belief === SUSPECT,
+  )
+  const suspectedTick = suspicion?.tick ?? 0
+  const { maxTicks, ticks, every } = faults[0]?.action ?? ({} as Action)
+  const refutedTick =
+    suspectedTick + Number(maxTicks ?? ticks ?? every) + REFUTATION_ROUNDS * trace.ticksPerRound
+  const endTick = Math.max(goalTick, refutedTick)
+  const count = verdictsOf(observer)
+  return {
+    reasons: ['unrefuted', ...(count > 1 ? ['accuser'] : []), 'longer'],
+    figures: {
+      ...pairFigures(death),
+      count: countFigure(count),
+      lasted: durationBetween(attempt, suspectedTick, death.tick),
+    },
+    evidence: {
+      view: 'space-time',
+      focus: member,
+      story: { observer, rangeMs: rangeAround(attempt, suspectedTick - trace.ticksPerRound, endTick) },
+      comparedWith: { scenario: { ...scenario, params: { ...scenario.params, ...LIFEGUARD } } },
+      isComparedSecond: true,
+      tick: endTick,
+    },
+  }
 }
 
 /**
@@ -174,6 +281,7 @@ export const lifeguard: Challenge = {
   roundsPerSecond: 2,
   takesOneFault: true,
   allows: ({ category }) => category === 'delay' || category === 'slowdown',
+  offers: [delay('to', 3, 20), delay('from', 3, 20)],
   control: {
     params: LIFEGUARD,
     // Lifeguard delays every verdict. A node that hears nothing at all takes about 40 rounds longer with it.
@@ -182,24 +290,12 @@ export const lifeguard: Challenge = {
     figures: (played) => ({ count: countFigure(firstDeaths(played, Number.POSITIVE_INFINITY).length) }),
   },
   goal(attempt) {
-    const { scenario, faults, now } = attempt
+    const { faults, now } = attempt
     if (!faults[0]) return null
     const deadline = deadlineOf(attempt, LIFEGUARD_WAIT_MS)
     const deaths = firstDeaths(attempt, Math.min(now, deadline))
     const last = deaths[MIN_DECLARED_DEAD - 1]
-    if (last) {
-      // The slow node reaches most verdicts. Its first follows a probe that the run with Lifeguard makes too.
-      const isRepeated = (one: Change): boolean =>
-        deaths.some((other) => other !== one && other.observer === one.observer)
-      const { observer, member } = deaths.find(isRepeated) ?? last
-      return goalReachedAt(last.tick + 1, {
-        view: 'space-time',
-        focus: member,
-        story: { observer, rangeMs: rangeAround(attempt, faults[0].from, last.tick) },
-        comparedWith: { scenario: { ...scenario, params: { ...scenario.params, ...LIFEGUARD } } },
-        isComparedSecond: true,
-      })
-    }
+    if (last) return goalReachedAt(last.tick + 1, explainLifeguard(attempt, deaths, last.tick + 1))
     const figures = { count: countFigure(deaths.length) }
     return now >= deadline ? failed('few', deadline, figures) : unmet('waiting', figures)
   },

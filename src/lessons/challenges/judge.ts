@@ -40,22 +40,22 @@ export function judge(challenge: Challenge, start: Scenario, attempt: Attempt): 
   return goal.miss.isFinal ? failed('premature', goal.miss.tick) : unmet('premature')
 }
 
-function changedSetup({ isTunable }: Challenge, start: Scenario, scenario: Scenario): Goal | null {
+function changedSetup({ sliders }: Challenge, start: Scenario, scenario: Scenario): Goal | null {
   if (scenario.protocol !== start.protocol || scenario.code) return failed('protocol')
   if (scenario.nodes !== start.nodes) return failed('nodes', null, { count: countFigure(start.nodes) })
   // Another seed can reach a goal by luck.
   if (scenario.seed !== start.seed) return failed('seed')
   const isTuned = Object.entries(start.params).some(([name, value]) => scenario.params[name] !== value)
-  return isTuned && !isTunable ? failed('settings') : null
+  return isTuned && !sliders ? failed('settings') : null
 }
 
 /** Whether the student went back, and acted before the nodes knew each other. */
 function isPremature(
-  { startTick = 0, isTunable }: Challenge,
+  { startTick = 0, sliders }: Challenge,
   { trace, faults: [first], now }: Attempt,
 ): boolean {
   // New settings start the run again, so a tunable challenge has to allow for that itself.
-  if (isTunable || !first || first.from >= startTick || first.from >= now) return false
+  if (sliders || !first || first.from >= startTick || first.from >= now) return false
   return frameAt(trace, first.from + 1).beliefs.includes(UNKNOWN)
 }
 

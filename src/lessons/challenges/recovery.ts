@@ -1,22 +1,28 @@
 /** Challenges about what happens after a partition heals or a dead member is removed. */
 import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
 import type { Fault } from '../../sim/core/actions/fault.ts'
-import { isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
+import { DEAD, isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import { inMemberSet } from '../../sim/core/members/member-set.ts'
-import { NEVER } from '../../sim/core/time/clock.ts'
+import { PUSH_PULL } from '../../sim/protocols/swim/messages.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
+import { originalSeq } from '../../sim/trace/reader.ts'
 import {
   type Attempt,
   type Challenge,
   countFigure,
+  type Explanation,
   failed,
   type Goal,
   goalReachedAt,
   nodeFigure,
   unmet,
 } from '../challenge.ts'
+import { durationBetween } from '../trace-queries.ts'
+import { holdupOf, lastHeard, messagesBetween, type SentMessage } from './causes.ts'
 import { NO_LIFEGUARD } from './false-positives.ts'
+import { delay, kill, pause, split } from './offers.ts'
 import {
+  type Change,
   changesBetween,
   type Entry,
   entriesAt,
@@ -33,23 +39,44 @@ const ONE_PARTITION = {
   viewState: { view: 'graph' },
   startTick: 100,
   takesOneFault: true,
+  offers: [split('0-5', 60)],
   allows: ({ kind }: Fault): boolean => kind === 'partition',
 }
 
+function isAcross({ action }: ActiveFault, one: number, other: number): boolean {
+  return inMemberSet(String(action.members), one) !== inMemberSet(String(action.members), other)
+}
+
 /** Returns what the two sides of a partition believe about each other. */
-function entriesAcross(attempt: Attempt, { action }: ActiveFault, tick: number): Entry[] {
-  const sideOf = (node: number): boolean => inMemberSet(String(action.members), node)
-  return entriesAt(attempt, tick).filter(({ observer, member }) => sideOf(observer) !== sideOf(member))
+function entriesAcross(attempt: Attempt, partition: ActiveFault, tick: number): Entry[] {
+  return entriesAt(attempt, tick).filter(({ observer, member }) => isAcross(partition, observer, member))
+}
+
+/** Returns the messages that one side sent after the healing, and the other read before `tick`. */
+function messagesAcross(attempt: Attempt, partition: ActiveFault, tick: number): SentMessage[] {
+  return messagesBetween(attempt, partition.until, tick).filter(
+    ({ from, to, fate }) => fate === 'read' && isAcross(partition, from, to),
+  )
 }
 
 /** Says how far the two sides have got while they are split. */
 function whileSplit(attempt: Attempt, partition: ActiveFault, isReady: (belief: number) => boolean): Goal {
-  if (partition.until !== NEVER) return unmet('split')
   const entries = entriesAcross(attempt, partition, attempt.now)
-  return unmet(entries.every(({ belief }) => isReady(belief)) ? 'heal' : 'endless')
+  return unmet(entries.every(({ belief }) => isReady(belief)) ? 'ready' : 'split')
 }
 
 const isRemoved = (belief: number): boolean => belief === REMOVED
+
+/** Says how far the sides had given each other up at the healing, and what crossed afterwards. */
+function explainParted(attempt: Attempt, partition: ActiveFault, tick: number): Explanation {
+  const beliefs = entriesAcross(attempt, partition, partition.until).map(({ belief }) => belief)
+  const hasCrossed = messagesAcross(attempt, partition, tick).length > 0
+  return {
+    reasons: [beliefs.every(isRemoved) ? 'removed' : 'dead', ...(hasCrossed ? [] : ['silent'])],
+    figures: {},
+    evidence: { view: 'matrix' },
+  }
+}
 
 /** Cause a partition after which the two halves are still separate a minute after it has healed. */
 export const parted: Challenge = {
@@ -65,10 +92,34 @@ export const parted: Challenge = {
     for (const tick of roundEnds(attempt, partition.until)) {
       const link = entriesAcross(attempt, partition, tick).find(({ belief }) => belief === LIVE)
       if (link) return failed('merged', tick, pairFigures(link))
-      if (tick >= deadline) return goalReachedAt(tick, { view: 'matrix' })
+      if (tick >= deadline) return goalReachedAt(tick, explainParted(attempt, partition, tick))
     }
     return { ...unmet('waiting'), tick: deadline }
   },
+}
+
+/** Names the first message that crossed, and follows the first member that came back from the dead. */
+function explainReunion(attempt: Attempt, partition: ActiveFault, tick: number): Explanation {
+  const [first] = messagesAcross(attempt, partition, tick)
+  const revival = [...changesBetween(attempt, partition.until, tick)].find(
+    ({ observer, member, from, belief }) => from === DEAD && belief === LIVE && isAcross(partition, observer, member),
+  )
+  return {
+    reasons: [first?.kind === PUSH_PULL ? 'reconnected' : 'gossiped', ...(revival ? ['refuted'] : [])],
+    figures: {
+      sender: nodeFigure(first?.from ?? 0),
+      receiver: nodeFigure(first?.to ?? 0),
+      node: nodeFigure(revival?.member ?? 0),
+    },
+    evidence: {
+      view: 'space-time',
+      focus: revival?.member,
+      story: {
+        rangeMs: rangeAround(attempt, partition.from, tick),
+        omit: ['probes', 'losses', 'values', 'brackets'],
+      },
+    },
+  }
 }
 
 /** Heal a partition after each half has declared the other dead, but early enough that they still merge. */
@@ -102,19 +153,31 @@ export const reunion: Challenge = {
         return failed('removed', tick)
       if (tick <= healedTick) continue
       const missing = entriesAt(attempt, tick).find(({ belief }) => belief !== LIVE)
-      if (!missing)
-        return goalReachedAt(tick, {
-          view: 'space-time',
-          focus: atHealing[0]?.member,
-          story: {
-            rangeMs: rangeAround(attempt, partition.from, tick),
-            omit: ['probes', 'losses', 'values', 'brackets'],
-          },
-        })
+      if (!missing) return goalReachedAt(tick, explainReunion(attempt, partition, tick))
       if (tick >= healedTick + ticksIn(attempt, OBSERVE_MS)) return failed('late', tick, pairFigures(missing))
     }
     return isHealed ? unmet('waiting') : whileSplit(attempt, partition, isFailed)
   },
+}
+
+/** Says where the list that revived the member had been. */
+function explainUndead(attempt: Attempt, revival: Change, downTick: number): Explanation {
+  const { tick, observer, member } = revival
+  const { from, seq } = lastHeard(attempt, observer, member, tick + 1)
+  const list = messagesBetween(attempt, 0, tick + 1).find(
+    (one) => one.from === from && one.seq === originalSeq(seq),
+  )
+  const sentTick = list?.tick ?? tick
+  const rangeMs = rangeAround(attempt, Math.min(downTick, sentTick), tick)
+  return {
+    reasons: [holdupOf(attempt, observer, sentTick, tick) ?? (from === member ? 'own' : 'kept'), 'forgotten'],
+    figures: {
+      ...pairFigures(revival),
+      sender: nodeFigure(from),
+      wait: durationBetween(attempt, sentTick, tick),
+    },
+    evidence: { view: 'space-time', focus: member, story: { rangeMs, omit: ['losses', 'values'] } },
+  }
 }
 
 /** Create a zombie in spite of tombstones, by holding back an old list until its receiver has removed the dead member. */
@@ -137,18 +200,15 @@ export const undead: Challenge = {
   viewState: { view: 'graph' },
   startTick: 40,
   roundsPerSecond: 4,
+  offers: [kill(5), pause(1, 20), delay('to', 1, 20)],
   goal(attempt) {
     const { trace, now } = attempt
-    for (const { tick, member, from, belief } of changesBetween(attempt, 0, now)) {
+    for (const change of changesBetween(attempt, 0, now)) {
+      const { tick, member, from, belief } = change
       if (from !== REMOVED || belief !== LIVE) continue
       const { up, sinceTick } = frameAt(trace, tick + 1)
       if (up[member] === 1) continue
-      const rangeMs = rangeAround(attempt, sinceTick[member] as number, tick)
-      return goalReachedAt(tick + 1, {
-        view: 'space-time',
-        focus: member,
-        story: { rangeMs, omit: ['losses', 'values'] },
-      })
+      return goalReachedAt(tick + 1, explainUndead(attempt, change, sinceTick[member] as number))
     }
     const up = [...frameAt(trace, now).up]
     if (!up.includes(0)) return unmet('alive')

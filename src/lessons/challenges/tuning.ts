@@ -2,11 +2,22 @@
 import { isFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { inMemberSet } from '../../sim/core/members/member-set.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
-import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
+import { type RoundStats, roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
-import { type Challenge, failed, goalReachedAt, someNode, unmet } from '../challenge.ts'
-import type { Figure, ScenarioTrace } from '../lesson.ts'
-import { countFalsePositivesBetween, tickAfterDetection } from '../trace-queries.ts'
+import {
+  bytesFigure,
+  type Challenge,
+  countFigure,
+  type Explanation,
+  failed,
+  goalReachedAt,
+  msFigure,
+  someNode,
+  unmet,
+} from '../challenge.ts'
+import type { ScenarioTrace } from '../lesson.ts'
+import { durationBetween, tickAfterDetection } from '../trace-queries.ts'
+import { oldestTimestamp } from './causes.ts'
 import { changesBetween, entriesAt, pairFigures, rangeAround, ticksIn } from './queries.ts'
 
 const JOIN_MS = 10_000
@@ -14,6 +25,19 @@ const JOIN_MS = 10_000
 const LOSSY_MS = 25_000
 const MIN_LOSS_PERCENT = 20
 const MAX_TIMEOUT_MS = 5000
+const LOSSY_START = { tFailMs: 2500, messagesPerSecond: 4 }
+const FANOUT = { name: 'fanout', minimum: 1, maximum: 6, step: 1 }
+
+/** Returns how much a node sent per second on average, up to a tick. */
+function perNodeSecond({ trace, scenario }: ScenarioTrace, amount: keyof RoundStats, tick: number): number {
+  const rounds = roundStatsBefore(trace, Math.floor(tick / trace.ticksPerRound))
+  const seconds = (rounds.length * scenario.params.roundMs) / 1000
+  const total = rounds.reduce((sum, round) => sum + round[amount], 0)
+  return total / trace.nodes / Math.max(1, seconds)
+}
+
+const bytesPerNodeSecond = (played: ScenarioTrace, tick: number): number =>
+  Math.round(perNodeSecond(played, 'bytes', tick))
 
 /** Whether an action loses at least a share of the gossip on every link. */
 function losesEverywhere(
@@ -31,14 +55,43 @@ function losesEverywhere(
   )
 }
 
+/** Says what the student has changed, and shows the pair that came nearest to a false positive. */
+function explainLossy(played: ScenarioTrace, fromTick: number, endTick: number): Explanation {
+  const timeoutMs = Number(played.scenario.params.tFailMs)
+  const oldest = oldestTimestamp(played, fromTick, endTick)
+  const messages = Math.round(perNodeSecond(played, 'messages', endTick))
+  return {
+    reasons: [
+      ...(timeoutMs > LOSSY_START.tFailMs ? ['longer'] : []),
+      ...(messages > LOSSY_START.messagesPerSecond ? ['more'] : []),
+      'oldest',
+    ],
+    figures: {
+      ...pairFigures(oldest),
+      age: msFigure(oldest.ageMs),
+      timeout: msFigure(timeoutMs),
+      messages: countFigure(messages),
+    },
+    evidence: {
+      view: 'space-time',
+      focus: oldest.member,
+      story: { observer: oldest.observer, rangeMs: rangeAround(played, fromTick, endTick) },
+    },
+  }
+}
+
 /** Lose at least a fifth of all messages, with no false positive. */
 export const lossy: Challenge = {
   name: 'lossy',
-  scenario: { nodes: 12, seed: 7, params: { tFailMs: 2500 } },
+  scenario: {
+    nodes: 12,
+    seed: 7,
+    params: { tFailMs: LOSSY_START.tFailMs },
+    actions: [{ at: 0, kind: 'loss', percent: MIN_LOSS_PERCENT }],
+  },
   viewState: { view: 'graph' },
-  startTick: 200,
   roundsPerSecond: 8,
-  isTunable: true,
+  sliders: [{ name: 'tFailMs', minimum: 500, maximum: MAX_TIMEOUT_MS, step: 250 }, FANOUT],
   allows: ({ kind }) => kind === 'loss',
   goal(attempt) {
     const { scenario, faults, now } = attempt
@@ -62,7 +115,7 @@ export const lossy: Challenge = {
     if (now < endTick) return { ...unmet('waiting'), tick: endTick }
     const missing = entriesAt(attempt, endTick).find(({ belief }) => belief !== LIVE)
     if (missing) return failed('unlisted', endTick, pairFigures(missing))
-    return goalReachedAt(endTick, { view: 'spread', chart: 'timestamps' })
+    return goalReachedAt(endTick, explainLossy(attempt, loss.from, endTick))
   },
 }
 
@@ -87,12 +140,24 @@ const hasRequiredActions = ({ actions, params }: Scenario): boolean => {
   return isLost && isKilled && actions.length === 2
 }
 
-/** Returns the mean number of bytes sent per node and second, up to a tick. */
-function bytesPerNodeSecond({ trace, scenario }: ScenarioTrace, tick: number): Figure {
-  const rounds = roundStatsBefore(trace, Math.floor(tick / trace.ticksPerRound))
-  const seconds = (rounds.length * scenario.params.roundMs) / 1000
-  const total = rounds.reduce((sum, { bytes }) => sum + bytes, 0)
-  return { value: Math.round(total / trace.nodes / Math.max(1, seconds)), unit: 'bytes' }
+/** Says how rarely the nodes sent, and how near that came to a false positive. The picture shows the detection. */
+function explainThrifty(
+  played: ScenarioTrace,
+  killedTick: number,
+  detectedTick: number,
+  endTick: number,
+): Explanation {
+  const rangeMs = rangeAround(played, killedTick / 2, detectedTick)
+  return {
+    reasons: ['rarely', 'oldest'],
+    figures: {
+      messages: countFigure(Math.round(10 * perNodeSecond(played, 'messages', endTick)) / 10),
+      age: msFigure(oldestTimestamp(played, 0, endTick).ageMs),
+      timeout: msFigure(Number(played.scenario.params.tFailMs)),
+      detection: durationBetween(played, killedTick, detectedTick - 1),
+    },
+    evidence: { view: 'space-time', focus: DEAD, story: { observer: 0, rangeMs } },
+  }
 }
 
 /**
@@ -111,7 +176,12 @@ export const thrifty: Challenge = {
   },
   viewState: { view: 'graph', focus: DEAD },
   roundsPerSecond: 16,
-  isTunable: true,
+  sliders: [
+    { name: 'roundMs', minimum: 250, maximum: 2000, step: 50 },
+    FANOUT,
+    { name: 'tFailMs', minimum: 1000, maximum: 15_000, step: 500 },
+  ],
+  budget: { limit: MAX_BYTES, spent: (attempt) => bytesPerNodeSecond(attempt, attempt.now) },
   goal(attempt) {
     const { scenario, trace, now } = attempt
     if (!hasRequiredActions(scenario)) return failed('setup')
@@ -128,13 +198,8 @@ export const thrifty: Challenge = {
       if (unknown) return failed('unlisted', tick, pairFigures(unknown))
       if (tick === deadline && detected > deadline) return failed('slow', deadline)
       const bytes = bytesPerNodeSecond(attempt, tick)
-      if (bytes.value > MAX_BYTES) return failed('bytes', tick, { bytes })
+      if (bytes > MAX_BYTES) return failed('bytes', tick, { bytes: bytesFigure(bytes) })
     }
-    const rangeMs = rangeAround(attempt, killedTick / 2, deadline)
-    return goalReachedAt(endTick, { view: 'space-time', focus: DEAD, story: { observer: 0, rangeMs } })
+    return goalReachedAt(endTick, explainThrifty(attempt, killedTick, detected, endTick))
   },
-  figures: (attempt) => ({
-    bytes: bytesPerNodeSecond(attempt, attempt.now),
-    alarms: { value: countFalsePositivesBetween(attempt, 0, attempt.now), unit: 'alarms' },
-  }),
 }

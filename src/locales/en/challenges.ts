@@ -1,186 +1,266 @@
 /** Goals, hints and feedback of the challenges, in English. */
 import type { ByName, ChallengeText } from '../types.ts'
 
-const RULES = {
-  protocol: 'This challenge is about the protocol that it opens with. Start again.',
-  nodes: 'The cluster must keep its {count} nodes. Start again.',
-  seed: 'The random seed must stay as it is, so that luck does not decide. Start again.',
-  settings: 'The settings must stay as they are here. Start again.',
-  actions: 'You may use only one fault. Start again.',
-  premature:
-    'You acted before all nodes knew each other, so your action may miss its effect. Start again, and they do.',
+const offers: ByName<string> = {
+  kill: 'Kill',
+  freeze: 'Pause',
+  isolate: 'Cut off',
+  partition: 'Partition',
+  cut: 'Cut a link',
+  slow: 'Slow down',
+  delayIncoming: 'Delay incoming',
+  delayOutgoing: 'Delay outgoing',
+  offset: 'Set a clock',
+  drift: 'Let it drift',
 }
 
+/** By action: what its fields do not say. */
+const notes: ByName<string> = {
+  offset: 'A negative value sets it back.',
+  drift: 'A negative value makes it slow.',
+  slow: 'The node runs only once in that many ticks. A round has 10 ticks.',
+}
+
+const sliders: ByName<string> = { roundMs: 'Round', fanout: 'Fanout' }
+
+/** The controls on a challenge's card. */
+export const enChallengeCard = {
+  actions: 'Actions',
+  offers,
+  notes,
+  sliders,
+  bytes: 'Bytes a second from each node',
+  ofBudget: (spent: string, limit: string): string => `${spent} of ${limit}`,
+  price: 'The price',
+}
+
+const RULES = {
+  protocol: 'The protocol was changed. This challenge is about the one that it opens with.',
+  nodes: 'The cluster no longer has {count} nodes.',
+  seed: 'The random seed was changed. It is fixed, so that luck does not decide.',
+  settings: 'A setting was changed. In this challenge they are fixed.',
+  actions: 'You used more than one fault.',
+  premature: 'You acted before all nodes knew each other, so your action may miss its effect.',
+}
+
+const SINGLED_OUT = {
+  waiting: '{node} is still alive in {count} of 11 lists.',
+  others: '{observer} presumes {node} dead, so more than one node is affected.',
+  returned: 'Some nodes gave up on {node}, but then heard of it again. It is alive in {count} of 11 lists.',
+  believed: 'Well after the timeout, {node} is still alive in {count} of 11 lists.',
+}
+
+const ONLY_CLOCKS = 'You interfered with a process or with the network.'
+
 const PARTITION = {
-  forbidden: 'This needs a partition, and no other fault. Start again.',
-  split: 'Play on until the partition heals.',
-  endless: 'This partition lasts until you press Heal. Play on, and watch what the halves believe.',
+  forbidden: 'You used a fault other than a partition.',
+  split: 'The network is split.',
 }
 
 const TUNING = {
-  alarm:
-    'A false positive: {observer} gave up on {node}, which is running. The timeout is too short for this rate of gossip.',
-  unlisted: '{observer} does not list {node} as alive. Too few fresh timestamps reach it.',
-  waiting: 'No false positive under the loss so far. Play on.',
+  alarm: 'A false positive: {observer} got no fresh timestamp of {node} in time, although {node} is running.',
+  unlisted: '{observer} does not list {node} as alive.',
+  waiting: 'No false positive so far.',
 }
 
 export const enChallenges: ByName<ChallengeText> = {
   liar: {
     goal: 'n0 monitors all other nodes, and they accept its decisions. Make them believe that n5, and only n5, is dead. All nodes must keep running.',
     hint: 'The monitor cannot see whether n5 is running. What is all that it knows about n5?',
-    solution: 'Under “Break something”, cut the link between n0 and n5, which n5’s heartbeats take.',
-    why: 'All nodes take the monitor’s word, and the monitor cannot tell a crash from missing heartbeats. So one bad link between n5 and n0 misleads the whole cluster.',
-    misses: {
-      ...RULES,
-      forbidden: 'All nodes must keep running as they are. Start again, and try the network.',
-      waiting: '{node} is still alive in {count} of 11 lists. Play on.',
-      others: '{observer} presumes {node} dead. Only n5 may be presumed dead.',
-      believed:
-        'Well after the timeout, n5 is still alive in {count} of 11 lists. Its heartbeats go from n5 to n0: that direction must fail for over a second, while n0 still reaches the others.',
+    solution: 'Cut the link between n5 and n0, which n5’s heartbeats take.',
+    why: {
+      silence: 'n0 went {silence} without a new heartbeat from n5, and declared it dead.',
+      lost: 'n5 kept sending, but its heartbeats were lost.',
+      late: 'n5 kept sending, but its heartbeats had not been read yet.',
+      unsent: 'n5 was running, but too slowly to send one in that time.',
+      ignored: 'Heartbeats arrived, but none had a higher counter than the one that n0 held.',
+      trusted: 'The monitor cannot tell that from a crash, and the others take its word.',
     },
+    misses: { ...RULES, ...SINGLED_OUT, forbidden: 'You stopped, paused or replaced a node.' },
   },
   buried: {
-    goal: 'Make all other nodes mark a running node stale. Use one action, and leave the processes and the network alone.',
+    goal: 'Make all other nodes mark a running node stale. Their timeout is 5 seconds. Use one action, and leave the processes and the network alone.',
     hint: 'The others wait for a newer timestamp from the node. Where does it get its timestamps?',
-    solution:
-      'Set a node’s clock back by more than the timeout of 5 seconds. Under “Break something”, open the options beside the clock, and enter a negative value.',
-    why: 'A timestamp never goes back, so it stands still until the node’s clock has caught up. By the others’ clocks it keeps ageing, and passes the timeout. The node cannot be told from a dead one.',
+    solution: 'Set a node’s clock back by more than the timeout: enter −6 seconds.',
+    why: {
+      still: 'A timestamp never goes back, so {node}’s stands still until its clock has caught up.',
+      lagging: '{node}’s clock is slow, so its timestamps fall further and further behind.',
+      expired:
+        'By the others’ clocks, the newest one that they accepted is now over 5 seconds old. They cannot tell {node} from a dead node.',
+    },
     misses: {
       ...RULES,
-      forbidden:
-        'Leave the processes and the network alone. What else does a node’s verdict depend on? Start again.',
-      ahead:
-        '{node}’s clock is ahead, so its timestamps look newer to the others. Start again, and make them look old.',
-      waiting: '{node} is still alive in {count} of 11 lists. Play on.',
-      others: '{observer} presumes {node} dead. Your action must single out one node.',
-      believed:
-        '{node} is still alive in {count} of 11 lists. Its clock must stay behind by more than the timeout of 5 seconds.',
+      ...SINGLED_OUT,
+      forbidden: ONLY_CLOCKS,
+      ahead: '{node}’s clock is ahead, so its timestamps look newer to the others.',
     },
   },
   last: {
     goal: 'n0 starts a rumour, and each node tells only its two neighbours in a ring. Make n7 the last to hear it. Left alone, n7 has it after 21 rounds.',
     hint: 'A ring has two ways to every node. Do the others need n7 to pass the rumour on?',
-    solution: 'Pause n7, or cut it off, until all others have heard. Then let it back in.',
-    why: 'Gossip reaches the others without n7, because it goes both ways around the ring. The nodes keep repeating the rumour, so n7 still hears it once a message gets through.',
+    solution: 'Pause n7, or cut it off, until all others have heard. From the start, 30 rounds are enough.',
+    why: {
+      around: 'Gossip reaches the others without n7, because it can go both ways around the ring.',
+      queued:
+        'A message from {sender} waited in n7’s queue during the pause. n7 read it when it resumed, {wait} after it was sent.',
+      delayed: 'n7 heard it from {sender}, in a message that took {wait} to be read.',
+      repeated:
+        'Earlier messages to n7 were lost. But the nodes keep repeating the rumour, and one from {sender} got through.',
+      first: 'No message to n7 was lost: {sender} simply told it only after all the others had heard.',
+    },
     misses: {
       ...RULES,
-      tied: 'n7 heard the rumour at the same moment as the last of the others. Start again, and keep it from n7 for longer.',
-      early:
-        'n7 heard the rumour while {count} of the others still lacked it. Start again, and keep it from n7 until they all have it.',
-      waiting:
-        'Other nodes that have yet to hear it: {count}. Play on, and make sure that messages can reach them.',
+      tied: 'n7 heard the rumour at the same moment as the last of the others.',
+      early: 'n7 heard the rumour while {count} of the others still lacked it.',
+      waiting: 'Other nodes that have yet to hear it: {count}.',
       stopped: '{node} is not running, so it can neither hear the rumour nor pass it on.',
-      unheard:
-        'All others have heard the rumour. Now n7 must hear it too: end any fault that keeps it away, and play on.',
-      heard: 'n7 was the last to hear it. Play on to the end of this round.',
-      over: 'The nodes have stopped repeating the rumour, and n7 never heard it. Start again, and end the fault sooner.',
+      unheard: 'All others have heard the rumour, and n7 has not.',
+      heard: 'n7 was the last to hear it. This round is not over yet.',
+      over: 'The nodes have stopped repeating the rumour, and n7 never heard it.',
     },
   },
   quarrel: {
-    goal: 'Make two nodes disagree about a third for 50 rounds: one believes it is alive, the other does not. Leave the processes and the network alone.',
+    goal: 'Make two nodes disagree about a third for 50 rounds: one believes it is alive, the other does not. Their timeout is 5 seconds. Leave the processes and the network alone.',
     hint: 'Two nodes can hold the same timestamp and judge it differently. What does each compare it with?',
     solution: 'Set one node’s clock more than 5 seconds ahead, so that every timestamp looks expired to it.',
-    why: 'There is no vote: each node applies its own clock to its own list. To a node whose clock is far ahead, every timestamp looks expired. In the matrix, each row is one node’s list, and that node’s row stands out.',
+    why: {
+      verdicts:
+        '{observer} has given up on {node}, while {believer} lists it as alive. There is no vote: each node applies its own clock to its own list.',
+      skewed:
+        '{observer}’s clock is {skew} ahead of {believer}’s, so the same timestamp looks that much older to it.',
+      shunned: 'All others have given up on {observer}, so they no longer gossip to it.',
+      unshared: '{believer} holds a newer timestamp of {node} than {observer} does.',
+      rows: 'In the matrix, compare their two rows in {node}’s column.',
+    },
     misses: {
       ...RULES,
-      forbidden:
-        'Leave the processes and the network alone. What else does a node’s verdict depend on? Start again.',
-      waiting: 'Rounds of disagreement so far: {count} of 50. Play on.',
-      brief:
-        'The longest disagreement ended after {rounds}. For 50, one clock must stay ahead by more than the timeout.',
-      agreed: 'No two nodes disagree about a third. One clock must stay ahead by more than the timeout.',
+      forbidden: ONLY_CLOCKS,
+      waiting: 'Rounds of disagreement so far: {count} of 50.',
+      brief: 'The longest disagreement ended after {rounds}.',
+      agreed: 'No two nodes have disagreed about a third.',
     },
   },
   undead: {
     goal: 'These nodes mark a silent member stale after 12 seconds, stop sending its row, and remove it 12 seconds later. Still, make a node remove a dead one, and then list it as alive again.',
     hint: 'A tombstone protects a node only until it is removed. Where could an old list wait for longer than that?',
     solution:
-      'Kill a node, and pause another at once. Resume it after 30 rounds or more, when it reads the lists that were waiting.',
-    why: 'A list from just after the crash still had the dead node. It was read after the tombstone had been removed, so the old counter looked like a new member. T_cleanup must outlast the longest delay of a message.',
+      'Kill a node, and at once pause another for 30 rounds. It then reads the lists that were waiting.',
+    why: {
+      queued: '{observer} resumed from its pause, and read a list that {sender} had sent {wait} earlier.',
+      delayed: '{observer} read a list that {sender} had sent {wait} earlier.',
+      kept: 'Each node runs its own timer for {node}. {sender}’s was behind {observer}’s, so {sender} was still sending {node}’s row.',
+      own: '{node} sent one last list just before it went down.',
+      forgotten:
+        'By then {observer} had removed {node}’s tombstone, so the row in that list looked like a new member. A tombstone must outlast every copy of the row.',
+    },
     misses: {
       ...RULES,
       alive: 'No node is dead. A paused or unreachable node does not count.',
-      deserted: 'It takes two survivors: one that sends an old list, and one that reads it. Start again.',
-      waiting: 'Running nodes that have yet to remove {node}: {count}. Play on.',
-      gone: 'No running node lists a dead one any more. Only an old list that has yet to be read can bring it back. Resume any paused node, and play on. If no list is waiting, start again.',
+      deserted: 'Fewer than two nodes are left.',
+      waiting: 'Running nodes that have yet to remove {node}: {count}.',
+      gone: 'Every running node has removed the dead member, and none has listed it again.',
     },
   },
   parted: {
     goal: 'Partition the network for a while. A minute after it heals, the halves must still not know each other.',
     hint: 'The halves reunite only if a message crosses. Which members does a node stop contacting, and when?',
     solution:
-      'Split the network, and heal it after 50 rounds or more. Until then, leftover gossip to the dead may reunite the halves.',
-    why: 'The partition lasted until each side had given the other up. These nodes do not probe dead members, and soon remove them. So nobody finds out that the network has healed.',
+      'Split the network until the halves have declared each other dead, and have no gossip left to send. 20 rounds are often enough. After 60, they have removed each other.',
+    why: {
+      removed:
+        'When the network healed, the halves had removed each other. A node never calls a member that it has removed.',
+      dead: 'The halves declared each other dead. A node does not probe dead members, and sends them only leftover gossip.',
+      silent: 'After the network healed, no message crossed, so no node found out.',
+    },
     misses: {
       ...RULES,
       ...PARTITION,
-      heal: 'The halves have removed each other, but the network is still split. Press Heal, and play on.',
-      waiting: 'The network has healed. Play on: the halves must stay apart for a minute.',
-      merged:
-        'After the partition, {observer} lists {node} on the other side as alive. It healed before the halves had forgotten each other.',
+      ready: 'The network is split, and the halves have removed each other.',
+      waiting: 'The network has healed, and the halves are still apart.',
+      merged: 'After the partition, {observer} lists {node} on the other side as alive.',
     },
   },
   reunion: {
     goal: 'These nodes keep trying to reach a dead member for 30 seconds. Partition the network until each half has declared the other dead. Within a minute after it heals, all must know each other again.',
     hint: 'A member is first declared dead, and later removed. In which of these states is it still called?',
     solution:
-      'Declaring the other half dead takes about 10 rounds, and it is removed 30 rounds later. Split the network, and heal it in between.',
-    why: 'As in Serf, a node tries to reconnect to the dead members that it remembers. One that hears of its own death refutes it with a higher incarnation number, and the halves merge.',
+      'Declaring the other half dead takes about 10 rounds, and it is removed 30 rounds later. Split the network for 20 rounds.',
+    why: {
+      reconnected:
+        'As in Serf, a node tries to reconnect to the dead members that it remembers. The first message to cross was such an attempt, from {sender} to {receiver}.',
+      gossiped:
+        'The first message to cross was leftover gossip, from {sender} to {receiver}: a node still sends it to members that have just died.',
+      refuted:
+        'Members that hear of their own death refute it with a higher incarnation number, as {node} did, and the halves merge.',
+    },
     misses: {
       ...RULES,
       ...PARTITION,
-      heal: 'Each half has declared the other dead. Press Heal before they give up trying.',
-      early:
-        'When the partition healed, {observer} had not yet declared {node} dead. Start again, and wait longer.',
-      removed: 'The halves have removed each other, so no node will try again. Start again, and heal sooner.',
-      waiting: 'The network has healed, but the halves have not merged yet. Play on.',
+      ready: 'The network is split, and each half has declared the other dead.',
+      early: 'When the partition healed, {observer} had not yet declared {node} dead.',
+      removed: 'The halves have removed each other, so no node will try again.',
+      waiting: 'The network has healed, but the halves have not merged yet.',
       late: 'A minute after the partition healed, {observer} still did not list {node} as alive.',
     },
   },
   lifeguard: {
-    goal: 'With one action that only delays messages, get 5 running members declared dead within 30 seconds. Nodes with Lifeguard must withstand the same action.',
+    goal: 'With one action that only delays messages, get 5 running members declared dead within 30 seconds. The run is then repeated with Lifeguard, where fewer than 5 may be declared dead.',
     hint: 'The accused need not be slow. What does a node conclude if all its acks arrive late?',
-    solution:
-      'Under “Break something”, choose Cluster and open the latency’s options. Make all messages to one node take 5 to 15 rounds.',
+    solution: 'Delay one node’s incoming messages by 5 to 15 rounds, which is longer than a suspicion lasts.',
     withstood: 'Members declared dead: 5 without Lifeguard. With it, {count}, even a minute later.',
-    tooMuch:
-      'With Lifeguard, 5 members are declared dead too, at most a minute later. Start again and do less: one target node, and a delay under 20 rounds.',
-    why: 'The slow node gets its acks too late and suspects healthy members, and their refutations reach it too late as well. With Lifeguard, a suspicion that no other node confirms lasts six times as long, so the refutations arrive in time.',
+    tooMuch: 'With Lifeguard, 5 members are declared dead too, at most a minute later.',
+    why: {
+      unrefuted:
+        'Late acks make running members suspect. {observer} suspected {node}, heard no refutation for {lasted}, and declared it dead.',
+      accuser: '{count} of the 5 verdicts were {observer}’s.',
+      longer:
+        'With Lifeguard, a suspicion that no other node confirms lasts six times as long, so a refutation has more time.',
+    },
+    price: 'With Lifeguard, a real crash also takes longer to declare, unless other nodes confirm it.',
     misses: {
       ...RULES,
-      forbidden: 'All nodes must keep running, and every message must arrive, only late. Start again.',
-      waiting: 'Members declared dead so far: {count} of 5. Play on.',
-      few: 'Members declared dead in 30 seconds: {count} of 5. Every message to one node must take longer than a suspicion lasts, about 4 rounds.',
+      forbidden: 'Your action does something other than delay messages.',
+      waiting: 'Members declared dead so far: {count} of 5.',
+      few: 'Members declared dead in 30 seconds: {count} of 5.',
     },
   },
   thrifty: {
-    goal: 'n5 fails in round 40. All others must detect it within 12 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
+    goal: '10% of all messages are lost, and n5 fails in round 40. All others must detect it within 12 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
     hint: 'Every message carries a whole list, and the timeout may use nearly all of the 12 seconds. How often does a node really need to send?',
-    solution:
-      'Open the settings at the top. Under “More: rounds, clocks”, set Round to 1 second. Then set the fanout to 3 and the timeout to 11 seconds.',
-    soFar: 'So far: {bytes} a second from each node, {alarms}.',
-    why: 'Bytes a second grow with fanout divided by round length. Longer rounds pay for a higher fanout, which spreads a heartbeat in few rounds, so a timeout just under the deadline is safe.',
+    solution: 'Set the round to 0.4 seconds, the fanout to 1 and the timeout to 11 seconds.',
+    why: {
+      rarely:
+        'Lists are large, so the bytes depend on how often they are sent: here, {messages} messages a second from each node.',
+      oldest:
+        'At that rate, the oldest timestamp of a running node reached {age}, within the timeout of {timeout}.',
+    },
+    price: 'It took {detection} until all had detected the crash.',
     misses: {
       ...RULES,
-      setup:
-        'The loss and the failure of n5 must stay as they are, with no other action. Change only the settings.',
       ...TUNING,
+      setup: 'The loss or the failure of n5 was changed, or an action was added. Only settings may change.',
       slow: 'Twelve seconds after n5 failed, not all nodes had detected it.',
       bytes: 'Each node sends {bytes} a second. The budget is 1,500.',
     },
   },
   lossy: {
-    goal: 'Lose 20% of all messages for 25 seconds, without a single false positive. You may change the settings, but T_fail may be at most 5 seconds.',
+    goal: 'This network loses 20% of all messages. Find settings with which it gets through 25 seconds without a false positive. The timeout may be at most 5 seconds.',
     hint: 'A false positive needs every path of a new timestamp to fail. What gives it more paths, or more time?',
-    solution:
-      'Open the settings at the top. Set the fanout to 2, the timeout to 5 seconds and “Loss from the start” to 20%.',
-    why: 'A false positive needs every path of a fresh timestamp to fail for the whole of T_fail. A higher fanout and a longer timeout each add paths, so that becomes very unlikely.',
+    solution: 'Raise the fanout to 2, or the timeout to 5 seconds. Each has its price.',
+    why: {
+      longer: 'A longer timeout gives a fresh timestamp more time to arrive.',
+      more: 'More messages give a fresh timestamp more paths around the losses.',
+      oldest:
+        'The nearest miss: {observer}’s timestamp of {node} reached an age of {age}, within the timeout of {timeout}.',
+    },
+    price:
+      'A real crash takes up to {timeout} to detect (at first 2.5 s), and each node sends {messages} messages a second (at first 4).',
     misses: {
       ...RULES,
-      forbidden: 'Lost messages must be the only fault. Start again.',
-      timeout: 'T_fail is longer than 5 seconds.',
-      loss: 'At least 20% of the messages must be lost, on all links and for at least 25 seconds.',
       ...TUNING,
+      forbidden: 'You used a fault other than loss.',
+      timeout: 'The timeout is longer than 5 seconds.',
+      loss: 'The network no longer loses 20% of the messages on all links for 25 seconds.',
     },
   },
 }

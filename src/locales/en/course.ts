@@ -102,6 +102,7 @@ export const enCourse = ({ number, plural }: Format) => ({
   chapter: (place: number, title: string): string => `${number(place)}. ${title}`,
   answered: (count: number, questions: number): string => `${number(count)} of ${number(questions)} answered`,
   count: (done: number, lessons: number): string => `${number(done)} of ${number(lessons)}`,
+  unsolved: 'not solved yet',
   terms: 'Terms',
   practiceHeading: 'Terms and practice',
   practiceLink: (done: number, all: number): string =>

@@ -205,8 +205,6 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     one: 'A challenge',
     next: 'Your turn: a challenge',
     leave: 'Leave the challenge',
-    notYet: 'Not reached yet. Select a node or “Break something” (the lightning bolt), and press Play.',
-    notYetSet: 'Not reached yet. Open the settings at the top, change them, and press Play.',
     failed: 'This attempt failed.',
     unmet: 'Not reached yet.',
     goTo: 'Go to that moment',

@@ -97,6 +97,7 @@ export const zhCourse = ({ number }: Format): ReturnType<typeof enCourse> => ({
   chapter: (place, title) => `第 ${number(place)} 章 ${title}`,
   answered: (count, questions) => `已答 ${number(count)} / ${number(questions)} 题`,
   count: (done, lessons) => `${number(done)} / ${number(lessons)}`,
+  unsolved: '未完成',
   terms: '术语',
   practiceHeading: '术语与练习',
   practiceLink: (done, all) =>

@@ -199,8 +199,6 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     one: '挑战',
     next: '轮到你了：挑战',
     leave: '退出挑战',
-    notYet: '尚未达成。请点击节点或“制造故障”（闪电图标），再点击“播放”。',
-    notYetSet: '尚未达成。请在上方修改设置，再点击“播放”。',
     failed: '这次尝试失败了。',
     unmet: '尚未达成。',
     goTo: '跳到该时刻',

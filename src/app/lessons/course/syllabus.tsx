@@ -8,7 +8,7 @@ import { usePage } from '../../page.ts'
 import { LAB } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { thumbnailsFrom } from '../../thumbnail.tsx'
-import { completedLessons } from '../progress.ts'
+import { CHALLENGE_PREFIX, completedLessons } from '../progress.ts'
 import { type Answered, answeredIn } from './answered.ts'
 import { practiceOf, suggestNext, titleOf } from './outline.ts'
 import { Contents, courseRoute, DoneMark, place, useScrollToPlace } from './page-parts.tsx'
@@ -107,7 +107,7 @@ interface CardProps {
   readonly done: ReadonlySet<string>
 }
 
-function LessonCard({ lesson: { name, minutes }, done }: CardProps) {
+function LessonCard({ lesson: { name, minutes, challenges }, done }: CardProps) {
   const page = usePage()
   const messages = useMessages()
   const { course, lessons, lessonTitles } = messages
@@ -129,6 +129,29 @@ function LessonCard({ lesson: { name, minutes }, done }: CardProps) {
           {answered && <b>{course.answered(answered.count, answered.questions)}</b>}
         </>
       }
-    />
+    >
+      {challenges.length > 0 && (
+        <ul className="course-challenges">
+          {challenges.map((challenge) => (
+            <ChallengeLink key={challenge} name={CHALLENGE_PREFIX + challenge} done={done} />
+          ))}
+        </ul>
+      )}
+    </LinkCard>
+  )
+}
+
+function ChallengeLink({ name, done }: { readonly name: string; readonly done: ReadonlySet<string> }) {
+  const messages = useMessages()
+  const { course } = messages
+  return (
+    <li>
+      <RouteLink to={{ lesson: name }}>
+        <small>
+          {course.practice.challenge(1)} {done.has(name) ? <DoneMark /> : <span>{course.unsolved}</span>}
+        </small>
+        <strong>{titleOf(name, messages)}</strong>
+      </RouteLink>
+    </li>
   )
 }

@@ -148,7 +148,7 @@ function LessonNotes({ name, challenges, challengeTexts, text }: NotesProps) {
                 <RouteLink to={{ lesson: CHALLENGE_PREFIX + challenge }}>
                   {teach.challenge(titleOf(CHALLENGE_PREFIX + challenge, messages))}
                 </RouteLink>
-                {challengeTexts[challenge]?.why}
+                {challengeTexts[challenge]?.solution}
               </li>
             ))}
             <li>

@@ -13,6 +13,8 @@ const SCOPE_MS = 4000
 
 interface Props {
   readonly range: MainParameter
+  /** For a parameter that has no slider beside the picture. */
+  readonly label?: string | undefined
   /** The wanted scenario's value. */
   readonly value: number
   describe(value: number): string
@@ -23,7 +25,8 @@ interface Props {
   readonly hasHandles?: boolean
 }
 
-export function SettingSlider({ range, value, describe, canFollow, change, hasHandles }: Props) {
+export function SettingSlider(props: Props) {
+  const { range, value, describe, canFollow, change, hasHandles } = props
   const page = usePage()
   const { sliders, scopes } = useMessages().controls
   const { name, minimum, step } = range
@@ -78,7 +81,7 @@ export function SettingSlider({ range, value, describe, canFollow, change, hasHa
 
   // Loss is a fault. Every other slider is a setting, which reruns the scenario.
   const scope = name === LOSS.name ? scopes.fromNow : scopes.wholeRun
-  const label = lookUpLabel(sliders, name)
+  const label = props.label ?? lookUpLabel(sliders, name)
   return (
     <div className="setting-slider" data-setting={name} data-used={isUsed || undefined}>
       <label htmlFor={id}>{label}</label>

@@ -15,6 +15,7 @@ import type { TimeBase } from '../../../sim/core/time/clock.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { truthOf } from '../../../sim/trace/frame.ts'
 import type { MenuTarget } from '../../../views/menu-request.ts'
+import type { MenuDefaults } from './menu-defaults.ts'
 
 /** What a fault can be injected into. A scheduled action is edited instead. */
 export type InjectionTarget = Exclude<MenuTarget, { readonly kind: 'action' }>
@@ -144,6 +145,7 @@ export interface FaultContext extends Pick<Declaration, 'holds'> {
   readonly names: boolean
   /** The active faults. */
   readonly inForce: readonly ActiveFault[]
+  readonly defaults?: MenuDefaults | undefined
 }
 
 /** Returns the fault context of the frame on screen. */

@@ -22,7 +22,8 @@ export function defaultFaultDraft({ fault, given }: FaultChoice, context: FaultC
   const draft: Record<string, DraftValue> = {}
   for (const field of fault.fields) {
     const { name } = field
-    const value = given[name] ?? defaultValue(field, fault, draft, context)
+    const value =
+      given[name] ?? context.defaults?.[fault.kind]?.[name] ?? defaultValue(field, fault, draft, context)
     draft[name] = typeof value === 'number' ? String(value) : (value as DraftValue)
   }
   return draft

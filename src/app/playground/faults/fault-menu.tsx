@@ -26,6 +26,7 @@ import {
 import { defaultFaultDraft, injectFault } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
 import { FaultList, type FaultListExtra } from './fault-list.tsx'
+import { createMenuDefaults } from './menu-defaults.ts'
 import { RandomFaultsForm } from './random-faults.tsx'
 import { TargetPicker } from './target-picker.tsx'
 import './fault-list.css'
@@ -47,9 +48,13 @@ const DRAWABLE_FAULT = 'partition'
 
 /** Lists the faults for a target and shows the selected fault's form. */
 export function FaultMenu({ run, pointed }: Props) {
-  const { close, graph } = usePage()
+  const page = usePage()
+  const { close, graph } = page
   const { acting } = useMessages()
-  const [context] = useState(() => faultContextOf(peek(run)))
+  const [context] = useState(() => ({
+    ...faultContextOf(peek(run)),
+    defaults: page.feature(createMenuDefaults).current,
+  }))
   const [picked, setPicked] = useState<InjectionTarget>(() => ({
     kind: 'node',
     node: nodeToBreak(peek(run)),

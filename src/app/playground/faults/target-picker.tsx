@@ -40,8 +40,10 @@ export function TargetPicker({ run: handle, context, target, choose }: Props) {
   const chooseKind = (next: InjectionTarget['kind']): void => {
     const node = nodeToBreak(run)
     const [first] = hasMessages ? messagesInFlight(run) : []
+    const partner = Number(context.defaults?.cut?.to ?? 0)
     if (next === 'node') choose({ kind: 'node', node })
-    else if (next === 'link') choose({ kind: 'link', from: node, to: node === 0 ? 1 : 0 })
+    else if (next === 'link')
+      choose({ kind: 'link', from: node, to: node === partner ? (node + 1) % context.nodes : partner })
     else if (next === 'cluster') choose({ kind: 'cluster' })
     else choose(first ? messageOf(first) : { kind: 'message', from: -1, seq: -1, to: -1 })
   }

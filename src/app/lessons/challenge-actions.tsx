@@ -1,0 +1,106 @@
+/** The actions on a challenge's card, made of the fault menu's fields. */
+import { type FormEvent, useState } from 'react'
+import type { Offer } from '../../lessons/challenge.ts'
+import { CHALLENGE_CARD } from '../../locales/challenges.ts'
+import { actionLabel, lookUpLabel } from '../../locales/label.ts'
+import { faultsInForce } from '../../model/faults-in-force.ts'
+import { useLive, useRun } from '../../model/use-run.ts'
+import type { RunProps } from '../../session/session.ts'
+import { readAction } from '../../sim/core/scenario.ts'
+import { Choices } from '../../ui/controls/choices.tsx'
+import { ignoreSecondClick } from '../../ui/controls/slips.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import type { FaultDraft } from '../playground/faults/fault-draft.ts'
+import { FaultField } from '../playground/faults/fault-field.tsx'
+import { type DraftValue, parseDraftNumber } from '../playground/settings/settings-draft.ts'
+
+interface Props extends RunProps {
+  readonly offers: readonly Offer[]
+  /** Whether another action can be part of this attempt. The fields can always be set for the next one. */
+  readonly canAct: boolean
+  /** Hides it, and keeps what the student has entered. */
+  readonly hidden: boolean
+}
+
+export function ChallengeActions({ run, offers, canAct, hidden }: Props) {
+  const t = useMessages()
+  const card = CHALLENGE_CARD[t.language]
+  const { nodes, params } = useRun(run, (state) => state.scenario)
+  const [chosen, setChosen] = useState<string | null>(null)
+  const [drafts, setDrafts] = useState<Readonly<Record<string, FaultDraft>>>({})
+  const offer = offers.find(({ name }) => name === chosen) ?? (offers[0] as Offer)
+  const draft = drafts[offer.name]
+  const textOf = (field: Offer['fields'][number]): DraftValue => draft?.[field.name] ?? String(field.default)
+  const action = offer.action(
+    Object.fromEntries(offer.fields.map((field) => [field.name, parseDraftNumber(textOf(field))])),
+  )
+  const { faults, maximumNodes } = run.registry
+  const read = readAction({ ...action, at: 0 }, { faults, nodes, maxNodes: maximumNodes })
+  // The fields offer only existing nodes, so an error concerns the last one: a value, or a link's other end.
+  const error = read.ok ? null : read.error
+  const submit = (event: FormEvent): void => {
+    event.preventDefault()
+    if (canAct && read.ok) void run.inject(action)
+  }
+  const note = card.notes[offer.name]
+  return (
+    <form
+      className="challenge-actions"
+      aria-label={card.actions}
+      hidden={hidden}
+      onSubmit={submit}
+      noValidate
+    >
+      {offers.length > 1 && (
+        <Choices
+          aria-label={card.actions}
+          options={offers.map(({ name }) => name)}
+          value={offer.name}
+          labelOf={(name) => lookUpLabel(card.offers, name)}
+          change={setChosen}
+        />
+      )}
+      <div className="challenge-fields" key={offer.name}>
+        {offer.fields.map((field) => (
+          <FaultField
+            key={field.name}
+            field={field}
+            value={textOf(field)}
+            nodes={nodes}
+            newcomer={false}
+            timeBase={params}
+            error={field === offer.fields.at(-1) ? error : null}
+            change={(value) => setDrafts({ ...drafts, [offer.name]: { ...draft, [field.name]: value } })}
+          />
+        ))}
+      </div>
+      {note && <p className="note">{note}</p>}
+      <button type="submit" aria-disabled={!canAct || !read.ok} onClickCapture={ignoreSecondClick}>
+        <Icon name="bolt" />
+        {read.ok ? actionLabel(t.faultMessages, read.value, params) : lookUpLabel(card.offers, offer.name)}
+      </button>
+      <Remedies run={run} />
+    </form>
+  )
+}
+
+/** Lists the faults in force, each with the button that ends it. */
+function Remedies({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const t = useMessages()
+  const faults = faultsInForce(run, t)
+  if (faults.length === 0) return null
+  return (
+    <ul className="challenge-remedies" aria-label={t.acting.inForce.label} onClickCapture={ignoreSecondClick}>
+      {faults.map(({ key, text, remedy, end }) => (
+        <li key={key}>
+          {text}
+          <button type="button" aria-label={`${remedy}: ${text}`} onClick={() => void end()}>
+            {remedy}
+          </button>
+        </li>
+      ))}
+    </ul>
+  )
+}
