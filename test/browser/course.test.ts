@@ -12,7 +12,10 @@ test('the course shows stored progress, and a term leads to the glossary and bac
   await page.goto('/?page=lessons')
   await expect(page.locator('.course-lesson')).toHaveCount(LESSONS.length)
   await expect(page.locator('.course-next')).toContainText(`1 of ${LESSONS.length} done1.2 Push and pull`)
-  await expect(page.locator('.course-lesson', { has: page.locator('.course-done') })).toContainText(['1.1'])
+  await expect(page.locator('.course-lesson a:has(.course-done)')).toContainText([
+    '1.1',
+    'A timestamp that stands still',
+  ])
   const practice = page.getByRole('link', { name: /^Terms and practice · 1 of \d+ done$/ })
   await practice.click()
   await expect(page.getByRole('heading', { name: '2. Heartbeats and timeouts' })).toBeFocused()

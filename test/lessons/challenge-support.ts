@@ -82,7 +82,9 @@ function expectTrue(name, { condition, tick, figures }, { trace }) {
 
 export const act = (kind, fields = {}) => ({ actions: [{ kind, ...fields }] })
 export const skew = (aheadMs, node = 3) => act('offset', { node, aheadMs })
-export const delayed = (rounds, to = '3') => act('latency', { to, minTicks: 20 * rounds, maxTicks: 20 * rounds })
+export const delayed = (rounds, to = '3') =>
+  act('latency', { to, minTicks: 20 * rounds, maxTicks: 20 * rounds })
 export const split = (rounds, members = '0-5') => act('partition', { members, forTicks: 20 * rounds })
 export const both = (...moves) => ({ actions: moves.flatMap(({ actions }) => actions) })
-export const splitAndHeal = (rounds, members = '0-5') => both(split(0, members), act('heal', { at: 20 * rounds }))
+export const splitAndHeal = (rounds, members = '0-5') =>
+  both(split(0, members), act('heal', { at: 20 * rounds }))

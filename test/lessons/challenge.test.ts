@@ -98,7 +98,9 @@ describe.each(CHALLENGES)('the challenge $name', (challenge) => {
 
   for (const offer of offers)
     test(`is lost by "${offer.name}" with its starting values`, () => {
-      const action = offer.action(Object.fromEntries(offer.fields.map((field) => [field.name, field.default])))
+      const action = offer.action(
+        Object.fromEntries(offer.fields.map((field) => [field.name, field.default])),
+      )
       const { verdict } = attempt(name, { actions: [action] })
       expect(['won', 'waiting', 'forbidden', 'nothing']).not.toContain(verdict)
     })
@@ -115,7 +117,10 @@ describe.each(CHALLENGES)('the challenge $name', (challenge) => {
       const actions = [{ kind: 'node', node }, link, { kind: 'cluster' }]
         .flatMap((target) => faultChoicesFor(target, context))
         .filter(({ fault }) => !fault.newcomer && challenge.allows?.(fault) !== false)
-        .map((one) => ({ kind: one.fault.kind, ...parseFaultDraft(one.fault, defaultFaultDraft(one, context)) }))
+        .map((one) => ({
+          kind: one.fault.kind,
+          ...parseFaultDraft(one.fault, defaultFaultDraft(one, context)),
+        }))
       // A run that is still waiting might yet win.
       const mayWin = (action) => ['won', 'waiting'].includes(attempt(name, { actions: [action] }).verdict)
       expect(actions.filter(mayWin)).toEqual([])
@@ -264,7 +269,8 @@ test.each(CHALLENGES)('no status of $name gives the next move', ({ name }) => {
 })
 
 slowTest('the halves stay apart after 20 rounds often, and after 60 have removed each other', () => {
-  const reasonsAfter = (rounds) => range(10).map((delay) => attempt('parted', split(rounds), delay).goal.explanation?.reasons[0])
+  const reasonsAfter = (rounds) =>
+    range(10).map((delay) => attempt('parted', split(rounds), delay).goal.explanation?.reasons[0])
   expect(reasonsAfter(20).filter(Boolean).length).toBeGreaterThanOrEqual(5)
   expect(new Set(reasonsAfter(60))).toEqual(new Set(['removed']))
 })

@@ -19,11 +19,12 @@ interface Props extends RunProps {
   readonly offers: readonly Offer[]
   /** Whether another action can be part of this attempt. The fields can always be set for the next one. */
   readonly canAct: boolean
+  readonly isLost: boolean
   /** Hides it, and keeps what the student has entered. */
   readonly hidden: boolean
 }
 
-export function ChallengeActions({ run, offers, canAct, hidden }: Props) {
+export function ChallengeActions({ run, offers, canAct, isLost, hidden }: Props) {
   const t = useMessages()
   const card = CHALLENGE_CARD[t.language]
   const { nodes, params } = useRun(run, (state) => state.scenario)
@@ -80,7 +81,8 @@ export function ChallengeActions({ run, offers, canAct, hidden }: Props) {
         <Icon name="bolt" />
         {read.ok ? actionLabel(t.faultMessages, read.value, params) : lookUpLabel(card.offers, offer.name)}
       </button>
-      <Remedies run={run} />
+      <p className="note">{isLost ? card.howToRetry : card.howToAct}</p>
+      {!isLost && <Remedies run={run} />}
     </form>
   )
 }

@@ -10,6 +10,7 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { usePlayer, useRun, useViewState } from '../../model/use-run.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
+import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
 import { createMenuDefaults } from '../playground/faults/menu-defaults.ts'
@@ -46,6 +47,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const { lessons, language } = messages
   const { challenges: t } = lessons
+  const { space } = messages.steps
   const text = CHALLENGE_TEXTS[language][challenge.name]
   const title = messages.challengeTitles[challenge.name]?.title ?? ''
   const isLoaded = useChallengeRun(run, challenge, title)
@@ -78,17 +80,18 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const place = useRef<HTMLDivElement>(null)
   // While an attempt goes on, the graph matters more than the comment on it.
   useEffect(() => {
-    if (isWon || isLost)
-      bringIntoView(place.current?.querySelector(isWon ? '.lesson-happened' : '.lesson-again'))
+    // On a phone, the whole explanation would push its picture out of sight.
+    const result = matchMedia(PHONE_UPRIGHT).matches ? '.lesson-happened' : '.lesson-why'
+    if (isWon || isLost) bringIntoView(place.current?.querySelector(isWon ? result : '.lesson-again'))
   }, [isWon, isLost])
   const statusText = (): string => {
     if (miss) {
       const reason = fillFigures(text?.misses[miss.condition] ?? '', miss.figures, messages)
-      return `${miss.isFinal ? t.failed : t.unmet} ${reason}`
+      return (miss.isFinal ? t.failed : t.unmet) + space + reason
     }
     if (reachedTick === null) return t.unmet
     if (withstands === null) return t.comparing
-    if (!withstands) return `${t.failed} ${text?.tooMuch}`
+    if (!withstands) return t.failed + space + text?.tooMuch
     return t.won(roundOf(reachedTick, runTimeBase(run)), actions)
   }
   const unwonClass = isLost ? 'lesson-away' : 'note'
@@ -113,10 +116,13 @@ function OpenChallenge({ run, challenge }: OpenProps) {
             run={run}
             offers={challenge.offers}
             canAct={!isLost && !(challenge.takesOneFault && actions > 0)}
+            isLost={isLost}
             hidden={isWon}
           />
         )}
-        {isLoaded && challenge.sliders && <ChallengeSliders run={run} ranges={challenge.sliders} />}
+        {isLoaded && challenge.sliders && (
+          <ChallengeSliders run={run} ranges={challenge.sliders} isWon={isWon} />
+        )}
         {challenge.budget && <BudgetMeter spent={spent ?? 0} limit={challenge.budget.limit} />}
         <p role="status" className={isWon ? 'lesson-happened' : unwonClass}>
           {keepUnits(statusText())}
@@ -185,6 +191,8 @@ function GoToMiss({ run, miss: { tick, figures } }: { readonly run: RunHandle; r
     const node = figures.observer ?? figures.node
     if (node) run.viewState.dispatch({ type: 'select', node: node.value })
     void run.player.seek(tick)
+    // On a phone the graph may have scrolled out of sight.
+    scrollTo(0, 0)
   }
   return (
     <button type="button" onClick={jump}>

@@ -2,15 +2,28 @@
 import { useId } from 'react'
 import { CHALLENGE_CARD } from '../../locales/challenges.ts'
 import { useRun } from '../../model/use-run.ts'
+import type { GestureKey } from '../../session/rerun/commands.ts'
 import type { RunProps } from '../../session/session.ts'
+import { showView } from '../../session/view-state.ts'
 import type { MainParameter } from '../../sim/core/parameters/main-parameter.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { withSetting } from '../playground/controls/changes.ts'
 import { SettingSlider } from '../playground/controls/setting-slider.tsx'
 
-export function ChallengeSliders({ run, ranges }: RunProps & { readonly ranges: readonly MainParameter[] }) {
+interface SlidersProps extends RunProps {
+  readonly ranges: readonly MainParameter[]
+  readonly isWon: boolean
+}
+
+export function ChallengeSliders({ run, ranges, isWon }: SlidersProps) {
   const { format, language } = useMessages()
   const { params } = useRun(run, (state) => state.wantedScenario)
+  const card = CHALLENGE_CARD[language]
+  const change = (name: string, value: number, gesture: GestureKey): void => {
+    // The winning run's picture may be of a pair that plays no part in the next one.
+    if (isWon) showView(run.viewState, 'graph')
+    void run.rerun((base) => withSetting(base, name, value, run.registry), gesture)
+  }
   // Another protocol, which fails the attempt, may not have these parameters.
   const shown = ranges.filter(({ name }) => name in params)
   return (
@@ -19,14 +32,13 @@ export function ChallengeSliders({ run, ranges }: RunProps & { readonly ranges: 
         <SettingSlider
           key={range.name}
           range={range}
-          label={CHALLENGE_CARD[language].sliders[range.name]}
+          label={card.sliders[range.name]}
           value={Number(params[range.name])}
           describe={range.name.endsWith('Ms') ? format.exactSeconds : format.number}
-          change={(value, gesture) =>
-            void run.rerun((base) => withSetting(base, range.name, value, run.registry), gesture)
-          }
+          change={(value, gesture) => change(range.name, value, gesture)}
         />
       ))}
+      {!isWon && <p className="note">{card.howToTune}</p>}
     </div>
   )
 }
@@ -41,7 +53,7 @@ export function BudgetMeter({ spent, limit }: { readonly spent: number; readonly
     <div className="challenge-budget">
       <label htmlFor={id}>{bytes}</label>
       <b aria-hidden="true">{text}</b>
-      <span>
+      <span className="bar">
         <meter id={id} value={spent} max={2 * limit} high={limit} optimum={0} aria-valuetext={text} />
       </span>
     </div>

@@ -46,7 +46,7 @@ export const last: Challenge = {
   // On a phone, only a selected node has room for its name.
   viewState: { view: 'graph', followed: RUMOUR, selected: LAST },
   roundsPerSecond: 2,
-  offers: [pause(LAST, 50), isolate(LAST, 50), delay('to', LAST, 10)],
+  offers: [pause(LAST, 50), isolate(LAST, 50), delay('to', LAST, 20)],
   goal(attempt) {
     const { trace, faults, now } = attempt
     const { nodes, ticksPerRound } = trace

@@ -104,7 +104,7 @@ export const liar: Challenge = {
   startTick: 50,
   roundsPerSecond: 2,
   allows: ({ category }) => category !== 'process',
-  offers: [cut('cut', VICTIM, VICTIM + 1), delay('from', VICTIM, 10), slow(VICTIM, 20)],
+  offers: [cut('cut', VICTIM, VICTIM + 1), delay('from', VICTIM, 20), slow(VICTIM, 20)],
   menuDefaults: { cut: { to: VICTIM + 1 } },
   goal: (attempt) => singledOut(attempt, VICTIM, 3000, (tick) => explainLiar(attempt, tick)),
 }
@@ -166,7 +166,9 @@ function explainQuarrel(attempt: Attempt, keys: readonly string[], tick: number)
     return { observer, believer, member, skewMs: clockOf(observer) - clockOf(believer) }
   })
   const widest = disagreements.reduce((one, other) => (other.skewMs > one.skewMs ? other : one))
-  const isShunned = entriesAt(attempt, tick).every(({ member, belief }) => member !== widest.observer || isFailed(belief))
+  const isShunned = entriesAt(attempt, tick).every(
+    ({ member, belief }) => member !== widest.observer || isFailed(belief),
+  )
   const causes = widest.skewMs > 0 ? ['skewed'] : [...(isShunned ? ['shunned'] : []), 'unshared']
   return {
     reasons: ['verdicts', ...causes, 'rows'],
@@ -247,11 +249,7 @@ function explainLifeguard(attempt: Attempt, deaths: readonly Change[], goalTick:
   const count = verdictsOf(observer)
   return {
     reasons: ['unrefuted', ...(count > 1 ? ['accuser'] : []), 'longer'],
-    figures: {
-      ...pairFigures(death),
-      count: countFigure(count),
-      lasted: durationBetween(attempt, suspectedTick, death.tick),
-    },
+    figures: { ...pairFigures(death), count: countFigure(count) },
     evidence: {
       view: 'space-time',
       focus: member,
@@ -281,7 +279,7 @@ export const lifeguard: Challenge = {
   roundsPerSecond: 2,
   takesOneFault: true,
   allows: ({ category }) => category === 'delay' || category === 'slowdown',
-  offers: [delay('to', 3, 20), delay('from', 3, 20)],
+  offers: [delay('to', 3, 40), delay('from', 3, 40)],
   control: {
     params: LIFEGUARD,
     // Lifeguard delays every verdict. A node that hears nothing at all takes about 40 rounds longer with it.

@@ -98,19 +98,16 @@ export const parted: Challenge = {
   },
 }
 
-/** Names the first message that crossed, and follows the first member that came back from the dead. */
+/** Says which kind of message was the first to cross, and follows the first member that came back from the dead. */
 function explainReunion(attempt: Attempt, partition: ActiveFault, tick: number): Explanation {
   const [first] = messagesAcross(attempt, partition, tick)
   const revival = [...changesBetween(attempt, partition.until, tick)].find(
-    ({ observer, member, from, belief }) => from === DEAD && belief === LIVE && isAcross(partition, observer, member),
+    ({ observer, member, from, belief }) =>
+      from === DEAD && belief === LIVE && isAcross(partition, observer, member),
   )
   return {
     reasons: [first?.kind === PUSH_PULL ? 'reconnected' : 'gossiped', ...(revival ? ['refuted'] : [])],
-    figures: {
-      sender: nodeFigure(first?.from ?? 0),
-      receiver: nodeFigure(first?.to ?? 0),
-      node: nodeFigure(revival?.member ?? 0),
-    },
+    figures: revival ? { node: nodeFigure(revival.member) } : {},
     evidence: {
       view: 'space-time',
       focus: revival?.member,

@@ -26,6 +26,9 @@ const sliders: ByName<string> = { roundMs: 'Round', fanout: 'Fanout' }
 /** The controls on a challenge's card. */
 export const enChallengeCard = {
   actions: 'Actions',
+  howToAct: 'Apply an action, then press Play.',
+  howToRetry: 'Start again to try other values.',
+  howToTune: 'Move a slider, then press Play.',
   offers,
   notes,
   sliders,
@@ -187,9 +190,9 @@ export const enChallenges: ByName<ChallengeText> = {
       'Declaring the other half dead takes about 10 rounds, and it is removed 30 rounds later. Split the network for 20 rounds.',
     why: {
       reconnected:
-        'As in Serf, a node tries to reconnect to the dead members that it remembers. The first message to cross was such an attempt, from {sender} to {receiver}.',
+        'As in Serf, a node tries to reconnect to the dead members that it remembers. The first message to cross was such an attempt.',
       gossiped:
-        'The first message to cross was leftover gossip, from {sender} to {receiver}: a node still sends it to members that have just died.',
+        'The first message to cross was leftover gossip, which a node still sends to members that have just been declared dead.',
       refuted:
         'Members that hear of their own death refute it with a higher incarnation number, as {node} did, and the halves merge.',
     },
@@ -211,7 +214,7 @@ export const enChallenges: ByName<ChallengeText> = {
     tooMuch: 'With Lifeguard, 5 members are declared dead too, at most a minute later.',
     why: {
       unrefuted:
-        'Late acks make running members suspect. {observer} suspected {node}, heard no refutation for {lasted}, and declared it dead.',
+        'Late acks make running members suspect. {observer} suspected {node}, heard no refutation in time, and declared it dead.',
       accuser: '{count} of the 5 verdicts were {observer}’s.',
       longer:
         'With Lifeguard, a suspicion that no other node confirms lasts six times as long, so a refutation has more time.',

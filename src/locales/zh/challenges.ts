@@ -4,6 +4,9 @@ import type { ByName, ChallengeText } from '../types.ts'
 
 export const zhChallengeCard: typeof enChallengeCard = {
   actions: '操作',
+  howToAct: '先执行操作，再点击“播放”。',
+  howToRetry: '重新开始后，可以换个值再试。',
+  howToTune: '先拖动滑块，再点击“播放”。',
   offers: {
     kill: '终止',
     freeze: '暂停',
@@ -172,10 +175,8 @@ export const zhChallenges: ByName<ChallengeText> = {
     hint: '成员先被判定失效，之后才被移除。处于哪种状态时，节点仍会联系它？',
     solution: '判定另一侧失效约需 10 轮，再过 30 轮就会将其移除。让分区持续 20 轮即可。',
     why: {
-      reconnected:
-        '与 Serf 一样，节点会尝试重连它还记得的失效成员。最先到达另一侧的消息，就是 {sender} 对 {receiver} 的重连。',
-      gossiped:
-        '最先到达另一侧的消息，是 {sender} 发给 {receiver} 的残留 Gossip：刚被判定失效的成员仍会收到它。',
+      reconnected: '与 Serf 一样，节点会尝试重连它还记得的失效成员。最先到达另一侧的消息，就是这样一次重连。',
+      gossiped: '最先到达另一侧的消息，是残留的 Gossip：刚被判定失效的成员仍会收到它。',
       refuted: '成员得知自己被判定失效后，像 {node} 那样用更大的 incarnation 编号反驳，两侧随即合并。',
     },
     misses: {
@@ -196,7 +197,7 @@ export const zhChallenges: ByName<ChallengeText> = {
     tooMuch: '启用 Lifeguard 后，最多晚一分钟，同样有 5 个成员被判定为失效。',
     why: {
       unrefuted:
-        'ack 迟到，运行中的成员就会被怀疑。{observer} 怀疑 {node} 后，{lasted}内没有收到反驳，于是判定它失效。',
+        'ack 迟到，运行中的成员就会被怀疑。{observer} 怀疑 {node} 后，没能及时收到反驳，于是判定它失效。',
       accuser: '5 次判定中有 {count} 次出自 {observer}。',
       longer: '启用 Lifeguard 后，没有其他节点确认的怀疑会持续六倍的时间，反驳就有更多时间送达。',
     },
