@@ -41,7 +41,7 @@ export interface Offer {
 }
 
 /** A limit on the bytes that a node sends per second. */
-export interface Budget {
+interface Budget {
   readonly limit: number
   spent(attempt: Attempt): number
 }

@@ -166,7 +166,7 @@ test('a lesson that an earlier release stored as finished stays so, and is not c
   await button(page, 'Check').click()
   await expect(page.locator('.lesson-feedback')).toContainText('too high')
   await page.getByRole('link', { name: 'Lessons' }).click()
-  await expect(page.locator('.course-lesson').first().locator('small')).toContainText('done')
+  await expect(page.locator('.course-lesson').first().locator('small').first()).toContainText('done')
 })
 
 test('an answer to an earlier version of a question is shown with the result, and copied', async ({
@@ -231,7 +231,7 @@ test('fault options do not carry over to the next challenge', async ({ page }) =
   await page.getByRole('link', { name: 'One timestamp, two verdicts' }).click()
   await expect(page.locator('.position b')).toHaveText('round 20')
   await page.getByRole('button', { name: 'Break something' }).click()
-  await expect(clock.locator('.name'), 'the usual 6 s would win').toHaveText(/clock 1 s ahead$/)
+  await expect(clock.locator('.name'), 'the usual 6 s would win').toHaveText(/clock 1\ss ahead$/)
 })
 
 test('a challenge opens from the course, and a slider on its card solves it', async ({ page }) => {

@@ -24,8 +24,7 @@ export interface SentMessage {
   readonly from: number
   readonly seq: number
   readonly to: number
-  /** An index into the protocol's kinds of messages. */
-  readonly kind: number
+  readonly isStream: boolean
   fate: 'pending' | 'lost' | 'read'
 }
 
@@ -37,8 +36,8 @@ export function messagesBetween(played: ScenarioTrace, fromTick: number, toTick:
     if (message) message.fate = fate
   }
   readBetween(played, fromTick, toTick, {
-    send(tick, from, seq, to, _dueTick, kind) {
-      if (tick >= fromTick) messages.set(`${from} ${seq}`, { tick, from, seq, to, kind, fate: 'pending' })
+    send(tick, from, seq, to, _dueTick, _kind, _bytes, isStream) {
+      if (tick >= fromTick) messages.set(`${from} ${seq}`, { tick, from, seq, to, isStream, fate: 'pending' })
     },
     drop: (_tick, from, seq) => settle(from, seq, 'lost'),
     deliver: (_tick, from, seq) => settle(from, seq, 'read'),
@@ -77,7 +76,7 @@ export function holdupOf(
   return hasJustResumed ? 'queued' : 'delayed'
 }
 
-export interface OldestTimestamp {
+interface OldestTimestamp {
   readonly observer: number
   readonly member: number
   readonly ageMs: number

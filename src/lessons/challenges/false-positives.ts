@@ -3,7 +3,6 @@
 import type { Action, Fault } from '../../sim/core/actions/fault.ts'
 import { DEAD, isFailed, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
 import { createNodeClock } from '../../sim/core/time/node-clock.ts'
-import { MONITOR } from '../../sim/protocols/central.ts'
 import {
   type Attempt,
   type Challenge,
@@ -72,6 +71,7 @@ function singledOut(
   return unmet('waiting', { node, count: countFigure(believersIn(entriesAt(attempt, attempt.now))) })
 }
 
+const MONITOR = 0
 const VICTIM = 5
 
 /** Says what became of n5's heartbeats before the monitor's verdict. */

@@ -3,7 +3,6 @@ import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
 import type { Fault } from '../../sim/core/actions/fault.ts'
 import { DEAD, isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import { inMemberSet } from '../../sim/core/members/member-set.ts'
-import { PUSH_PULL } from '../../sim/protocols/swim/messages.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import {
@@ -106,7 +105,8 @@ function explainReunion(attempt: Attempt, partition: ActiveFault, tick: number):
       from === DEAD && belief === LIVE && isAcross(partition, observer, member),
   )
   return {
-    reasons: [first?.kind === PUSH_PULL ? 'reconnected' : 'gossiped', ...(revival ? ['refuted'] : [])],
+    // Only an attempt to reconnect opens a stream to a dead member.
+    reasons: [first?.isStream ? 'reconnected' : 'gossiped', ...(revival ? ['refuted'] : [])],
     figures: revival ? { node: nodeFigure(revival.member) } : {},
     evidence: {
       view: 'space-time',
