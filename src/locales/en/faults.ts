@@ -65,8 +65,9 @@ const FAULTS: ByName<FaultEntry> = {
   },
   slow: {
     name: 'Slow down',
-    does: 'The node runs that many times slower.',
-    expect: 'Its rounds and replies come late, which can cause false positives on both sides.',
+    does: 'The node gets to run only once in that many ticks.',
+    expect:
+      'Its replies come late. If it waits longer than a round, so do its own messages. That can cause false positives on both sides.',
     of: ({ node, every }, { number }) =>
       every === 1
         ? `Run ${nodeLabel(node)} at full speed`
@@ -273,7 +274,7 @@ export const enFaultFields: ByName<ParameterText> = {
     label: 'Keep state',
     hint: 'It starts with the member list or the data that it had when it ended.',
   },
-  every: { label: 'Slowdown', hint: 'How many times slower it runs.' },
+  every: { label: 'Slowdown', hint: 'It runs once in this many ticks.' },
   through: { label: 'Through', hint: 'The member it contacts first.' },
   by: { label: 'At', hint: 'The member at which the command is given.' },
   other: { label: 'Same as', hint: 'The node whose name or address it has.' },
