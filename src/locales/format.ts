@@ -18,7 +18,7 @@ export interface Format {
   countdown(ms: number): string
   /** Seconds with up to three decimals. */
   exactSeconds(ms: number): string
-  /** A parameter's value, in ms or s, whichever is shorter. */
+  /** A parameter's value, in ms or s, whichever is shorter. Chinese has only seconds. */
   duration(ms: number): string
   /** Hours, minutes and seconds, without the parts that are zero. */
   longDuration(ms: number): string
@@ -42,6 +42,8 @@ export function createFormat(tag: string): Format {
   const precisely = unitFormat(tag, 'second', 1, 3)
   const exactly = unitFormat(tag, 'second', 0, 3)
   const milliseconds = unitFormat(tag, 'millisecond', 0, 0)
+  // Intl leaves "ms" in Latin letters, which would stand beside 秒.
+  const hasMilliseconds = !tag.startsWith('zh')
   const [hours, minutes] = [unitFormat(tag, 'hour', 0, 0), unitFormat(tag, 'minute', 0, 0)]
   const list = new Intl.ListFormat(tag, { type: 'conjunction' })
   const plurals = new Intl.PluralRules(tag)
@@ -56,7 +58,7 @@ export function createFormat(tag: string): Format {
     precisely: (ms) => precisely(ms / 1000),
     countdown: (ms) => roughly(Math.ceil(ms / 100) / 10),
     exactSeconds: (ms) => exactly(ms / 1000),
-    duration: (ms) => (ms < 1000 ? milliseconds(ms) : exactly(ms / 1000)),
+    duration: (ms) => (ms < 1000 && hasMilliseconds ? milliseconds(ms) : exactly(ms / 1000)),
     longDuration: (ms) =>
       [
         ms >= 3_600_000 && hours(Math.floor(ms / 3_600_000)),
@@ -68,6 +70,11 @@ export function createFormat(tag: string): Format {
     list: (items) => joinWithSpaces(list.formatToParts(items).map((part) => part.value)),
     plural: (count, one, other) => (plurals.select(count) === 'one' ? one : other),
   }
+}
+
+/** Whether `roughly` would write a time as 0.0 s. */
+export function roundsToZero(ms: number): boolean {
+  return ms < 50
 }
 
 const MAX_CACHED_TEXTS = 500

@@ -1,5 +1,5 @@
 /** Header, playback controls, dialog titles and times, in English. Loaded with the opening page. */
-import type { Format } from '../format.ts'
+import { type Format, roundsToZero } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const enShell = ({ number, plural, roughly, seconds }: Format) => {
@@ -23,9 +23,11 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
     truth: {
       up: (sinceMs: number): string =>
         sinceMs === 0 ? 'up since the start' : `up since ${roughly(sinceMs)}`,
-      ended: (how: string, agoMs: number): string => `${how} ${roughly(agoMs)} ago`,
+      ended: (how: string, agoMs: number): string =>
+        roundsToZero(agoMs) ? `just ${how}` : `${how} ${roughly(agoMs)} ago`,
       absent: 'not joined yet',
-      frozen: (forMs: number): string => `paused for ${roughly(forMs)}`,
+      frozen: (forMs: number): string =>
+        roundsToZero(forMs) ? 'just paused' : `paused for ${roughly(forMs)}`,
     },
     header: {
       summary: (count: number, protocol: string, gossipMode: readonly string[]): string =>
@@ -44,7 +46,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       menu: 'Language, theme and help',
       addNode: 'Add a node',
       startOver: 'Start over',
-      startOverTitle: 'Back to five healthy nodes and the guide. You can undo this.',
+      startOverTitle: 'Back to the default protocol, five healthy nodes and the guide. You can undo this.',
       sizes: 'Nodes',
       sizesLabel: 'Cluster size',
     },

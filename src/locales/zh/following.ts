@@ -6,7 +6,7 @@ import { nodeName } from '../node-name.ts'
 export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> => ({
   backTo: (round) => `回到第 ${number(round)} 轮`,
   stop: '停止跟踪',
-  only: '只看传播',
+  only: '跳过无更新的消息',
   onlyTitle: '只停在把所跟踪的更新带给新节点的消息上',
 
   update: (member, stamp) => withSpaces`${nodeName(member)} 的${stamp}`,

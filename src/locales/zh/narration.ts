@@ -21,6 +21,8 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
     count === 0 ? '没有条目被更新' : `更新了 ${number(count)} 个条目`
   const named = (nodes: readonly number[], unit: string): string =>
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : `${nodes.map(nodeName).join(' 和 ')} `
+  const share = (some: number, all: number): string =>
+    some === all && all > 1 ? `${number(all)} 个节点均` : `${number(all)} 个节点中有 ${number(some)} 个`
   return {
     verdicts: {
       label: (state) =>
@@ -62,13 +64,11 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         `所有节点合计：${counts.map(([kind, count]) => `${kind} × ${number(count)}`).join('，')}，没有其他消息。`,
       calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
       reunited: (ms) => `网络恢复连通 ${seconds(ms)}后，各分区重新合为一个集群。`,
-      back: (node, behind, others) =>
-        `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个尚未得知。`,
+      back: (node, behind, others) => `${nodeName(node)} 已恢复，但 ${share(behind, others)}尚未得知。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
       uncounted: (paused) => `${named(paused, '个节点')}已暂停，未计入。`,
       noGoodbye: '此协议不发送离开通知。',
-      removed: (node, removed, others) =>
-        `${nodeName(node)} 已宕机，${number(others)} 个节点中有 ${number(removed)} 个已移除它的条目。`,
+      removed: (node, removed, others) => `${nodeName(node)} 已宕机，${share(removed, others)}已将它移除。`,
       resumed: (node, expired) =>
         `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是判定这些成员失效。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
@@ -89,13 +89,12 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已宕机'}`
         if (observers === 0) return `${what}，运行中的节点都没有它的条目。`
         if (isFrozen && noticed > suspicious)
-          return `${nodeName(node)} 只是暂停，但 ${number(observers)} 个节点中有 ${number(noticed - suspicious)} 个判定它失效。`
-        const of = (some: number): string => `${number(observers)} 个节点中有 ${number(some)} 个`
+          return `${nodeName(node)} 只是暂停，但 ${share(noticed - suspicious, observers)}判定它失效。`
         if (believers === 0 && suspicious > 0) {
           const rest = noticed > suspicious ? `，${number(noticed - suspicious)} 个判定它失效` : ''
-          return `${what}，${of(suspicious)}怀疑它${rest}。`
+          return `${what}，${share(suspicious, observers)}怀疑它${rest}。`
         }
-        if (believers === 0) return `${what}，${of(noticed)}判定它失效。`
+        if (believers === 0) return `${what}，${share(noticed, observers)}判定它失效。`
         if (suspicious > 0)
           return `${what}，${number(suspicious)} 个节点怀疑它，${number(believers)} 个仍认为它存活。`
         return `${what}，但 ${number(believers)} 个节点仍认为它存活。`

@@ -107,8 +107,8 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     already: '宕机前已被判定失效',
     finished: (time) => `用时 ${time}`,
     tied: (time) => `并列，用时 ${time}`,
-    first: (time) => `第一，用时 ${time}`,
-    second: (time) => `第二，用时 ${time}`,
+    first: (time) => `先完成，用时 ${time}`,
+    second: (time) => `后完成，用时 ${time}`,
   },
   rows: {
     detect: (node) => `检测到 ${nodeName(node)} 故障`,

@@ -15,7 +15,8 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
       removed: (name) => [withSpaces`已移除${name}`],
     },
     one: (node, claim) => `${nodeName(node)} ${claim}`,
-    each: (claim) => `这些节点各自${claim}`,
+    // 都仍 is not idiomatic.
+    each: (claim) => `这些节点都${claim.replace(/^仍/, '还')}`,
     otherSide: (sides) => (sides > 2 ? '其他分区' : '另一侧'),
     partOf: (side) => `${side}部分节点`,
 

@@ -1,7 +1,7 @@
 /** Header, playback controls, dialog titles and times, in Chinese. Loaded with the opening page. */
 
 import type { enShell, enTime } from '../en/shell.ts'
-import type { Format } from '../format.ts'
+import { type Format, roundsToZero } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof enShell> => ({
@@ -22,9 +22,9 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
   ends: { killed: '被终止', crashed: '崩溃', left: '离开', quit: '退出' },
   truth: {
     up: (sinceMs) => (sinceMs === 0 ? '始终在运行' : `从 ${roughly(sinceMs)}起运行`),
-    ended: (how, agoMs) => `${roughly(agoMs)}前${how}`,
+    ended: (how, agoMs) => (roundsToZero(agoMs) ? `刚刚${how}` : `${roughly(agoMs)}前${how}`),
     absent: '尚未加入',
-    frozen: (forMs) => `已暂停 ${roughly(forMs)}`,
+    frozen: (forMs) => (roundsToZero(forMs) ? '刚刚暂停' : `已暂停 ${roughly(forMs)}`),
   },
   header: {
     summary: (count, protocol, gossipMode) =>
@@ -42,8 +42,8 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     help: '帮助与快捷键',
     menu: '语言、主题与帮助',
     addNode: '添加节点',
-    startOver: '重新开始',
-    startOverTitle: '恢复为五个正常节点，并重新显示引导。此操作可以撤销。',
+    startOver: '恢复默认',
+    startOverTitle: '回到默认协议和五个正常节点，并重新显示引导。此操作可以撤销。',
     sizes: '节点数',
     sizesLabel: '集群规模',
   },
@@ -100,7 +100,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
       some: '节点被判定失效',
     },
     byFirst: (what, count) => `${what}（首批 ${number(count)} 个节点）`,
-    agreed: (ms) => `曾在 ${roughly(ms)}时收敛`,
+    agreed: (ms) => `${roughly(ms)}时已收敛`,
     ways: '更多操作',
     recording: '更多操作；正在录制视频',
     computing: '正在计算…',

@@ -8,7 +8,7 @@ const calls =
   (what: string) =>
   ({ exchange, fanout = 1, spread, topology = 'full' }: Params): string => {
     const peers = `${spread === 'broadcast' ? '所有' : ` ${fanout} 个`}${topology === 'full' ? '节点' : '邻居'}`
-    const relay = spread === 'relay' ? '，有更新即转发给全体' : ''
+    const relay = spread === 'relay' ? '，有更新就转发给所有成员' : ''
     if (exchange === 'pull') return `每轮向${peers}索取${what}${relay}`
     if (exchange === 'digest') return `每轮与${peers}比对版本`
     return `每轮${exchange === 'push-pull' ? `与${peers}交换` : `向${peers}发送`}${what}${relay}`
@@ -40,8 +40,8 @@ export const zhWorkings = ({ number }: Format): ReturnType<typeof enWorkings> =>
   furtherLoss: (percent) => `${number(percent)}% 的丢包，再叠加运行中加入的丢包`,
   policy: (policy) => `视图满时丢弃${DROPPED[policy]}`,
   seed: '设置相同，随机选择不同',
-  original: '每轮 Gossip 1 个节点，有更新即 UpdateMemberList',
+  original: '每轮随机发给 1 个节点；有更新就转发给所有成员',
   script: '运行自定义代码',
-  relays: '有更新即转发给全体',
+  relays: '有更新就转发给所有成员',
   joined: (sends, waits) => `${sends}；${waits}`,
 })
