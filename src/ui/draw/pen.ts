@@ -1,6 +1,7 @@
 /**
  * Adds shapes in a local coordinate system, so that a table is laid out once and drawn at any place and size.
  */
+import { unbreakablePieces } from '../words.ts'
 import type { Box, Point } from './geometry.ts'
 import type { Ink, Label, Rect, Shape } from './shape.ts'
 import { widthInEms } from './text-width.ts'
@@ -118,12 +119,17 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
   }
 }
 
-/** Wraps text to `width`, breaking at spaces or between CJK characters. */
+/** Wraps text to `width`, breaking between words. Chinese that is wider than a line breaks between characters. */
 export function wrapText(text: string, size: number, width: number): string[] {
+  const fits = (line: string): boolean => textWidth(line.trimEnd(), size) <= width
+  if (fits(text)) return [text.trimEnd()]
+  const pieces = unbreakablePieces(text).flatMap((piece) =>
+    fits(piece) ? piece : piece.split(/(?<=\p{Script=Han})(?=\p{Script=Han})/u),
+  )
   const lines: string[] = []
   let line = ''
-  for (const [piece] of text.matchAll(/[\u2e80-\uffff][，。：；）]?|[^ \u2e80-\uffff]+ ?| /g)) {
-    if (line !== '' && textWidth((line + piece).trimEnd(), size) > width) {
+  for (const piece of pieces) {
+    if (line !== '' && !fits(line + piece)) {
       lines.push(line.trimEnd())
       line = ''
     }

@@ -13,7 +13,7 @@ import { spreadsRumour } from '../../session/topic/followed.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { Names } from '../../ui/names.tsx'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import { hasKeyRow, keyRow } from '../graph/picture-key.ts'
 import { useKeyLines } from '../graph/use-key-lines.ts'
 import { ToolSlotContext } from './view-tools.tsx'
@@ -61,11 +61,11 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
       <p className="stage-caption" data-rule={rule}>
         {phase && <b>{t.narration.phases[phase]}</b>}
         {phase && ' '}
-        <Names>{text}</Names>
+        <WholeWords>{text}</WholeWords>
       </p>
       {hasGraph && cluster && (
         <p className="caption-hint">
-          <Names>{key}</Names>
+          <WholeWords>{key}</WholeWords>
         </p>
       )}
     </div>
@@ -81,7 +81,7 @@ function KeyRow({ run }: SessionProps) {
   return (
     <div className="key-row" data-hold>
       <p>
-        <Names>{observer === null ? keyRow(cluster, arrange, t) : ''}</Names>
+        <WholeWords>{observer === null ? keyRow(cluster, arrange, t) : ''}</WholeWords>
       </p>
     </div>
   )
@@ -116,7 +116,7 @@ function UnderCaption({ text }: { readonly text: string }) {
   }, [])
   return (
     <p className="key-line" data-hold ref={ref}>
-      <Names>{text}</Names>
+      <WholeWords>{text}</WholeWords>
     </p>
   )
 }

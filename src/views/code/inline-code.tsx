@@ -1,3 +1,5 @@
+import { WholeWords } from '../../ui/whole-words.tsx'
+
 /** Renders a sentence, formatting the parts between backticks as code. */
 export function InlineCode({ children }: { readonly children: string }) {
   return children.split('`').map((piece, i) =>
@@ -7,7 +9,8 @@ export function InlineCode({ children }: { readonly children: string }) {
         {piece}
       </code>
     ) : (
-      piece
+      // biome-ignore lint/suspicious/noArrayIndexKey: parts are identified by position.
+      <WholeWords key={i}>{piece}</WholeWords>
     ),
   )
 }

@@ -12,6 +12,7 @@ import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
 import { priceOf } from './question.ts'
 import { questionKindOf } from './question-kinds.ts'
@@ -34,7 +35,7 @@ export function AnswerSentences({ answer }: { readonly answer: Answer | undefine
   const sentences = answer ? [answer.gain, answer.price] : [t.transport.computing]
   return (
     <p className="comparison-answer" data-hold>
-      <Names>{sentences.filter(Boolean).join(t.steps.space)}</Names>
+      <WholeWords>{sentences.filter(Boolean).join(t.steps.space)}</WholeWords>
     </p>
   )
 }

@@ -1,7 +1,7 @@
 /** The legend of the views. */
 
 import { useLive } from '../../model/use-run.ts'
-import { Names } from '../../ui/names.tsx'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import { useKeyLines } from '../graph/use-key-lines.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import './legend.css'
@@ -110,7 +110,7 @@ const Row = memo(function Row({ run, entries, graphKey: key }: RowProps & { read
     <div className="legend" ref={ref}>
       {isKeyShown && (
         <p className="graph-key">
-          <Names>{key}</Names>
+          <WholeWords>{key}</WholeWords>
         </p>
       )}
       {count > 0 && <ul aria-label={legend.label}>{items.slice(0, count)}</ul>}
@@ -125,7 +125,7 @@ const Row = memo(function Row({ run, entries, graphKey: key }: RowProps & { read
             {isKeyInMenu && (
               <li className="graph-key">
                 <p>
-                  <Names>{key}</Names>
+                  <WholeWords>{key}</WholeWords>
                 </p>
               </li>
             )}

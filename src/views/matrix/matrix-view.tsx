@@ -16,6 +16,7 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePainter, useVisible } from '../../ui/painters.ts'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import { type TooltipAnchor, ViewTooltip } from '../canvas/tooltip.tsx'
 import { usePictureSource } from '../canvas/use-picture-source.ts'
 import { ViewTools } from '../caption/view-tools.tsx'
@@ -177,7 +178,9 @@ function Matrix({ run, other, cluster, pairs }: Props) {
 
   return (
     <div className="matrix" data-step-nodes={cluster?.step ? actorsOf(cluster.step).join(' ') : undefined}>
-      <p className="matrix-caption">{described ? pairs.describe(described) : lead}</p>
+      <p className="matrix-caption">
+        <WholeWords>{described ? pairs.describe(described) : lead}</WholeWords>
+      </p>
       {entries && (
         <ViewTools run={run} menuLabel={t.matrix.sort}>
           <fieldset className="arrange">

@@ -1,5 +1,6 @@
 import type { Figure } from '../../model/figures/figure.ts'
 import { Names } from '../../ui/names.tsx'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import './figure-list.css'
 
 interface Props {
@@ -38,7 +39,7 @@ export function FigureList({ figures, as: Item = 'div' }: Props) {
         </dd>
         {meaning && (
           <dd className="meaning">
-            <Names>{meaning}</Names>
+            <WholeWords>{meaning}</WholeWords>
           </dd>
         )}
         {notes?.map((note) => (

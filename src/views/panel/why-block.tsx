@@ -12,6 +12,7 @@ import { Select } from '../../ui/controls/select.tsx'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import { inkOfHop } from '../graph/layers/news.ts'
 import { marksOf } from '../graph/marks.ts'
 
@@ -55,7 +56,7 @@ export function WhyBlock({ run, observer, member, isBrief, isHeld }: Props) {
             {hasNumbers && !isPlaying && <HopNumber hop={sentence.hop} />}
             <span className="time">{sentence.time ?? t.why.now}</span>{' '}
             <span className="text">
-              <Names>{sentence.text}</Names>
+              <WholeWords>{sentence.text}</WholeWords>
             </span>
           </li>
         ))}

@@ -12,7 +12,7 @@ import { SUSPECT } from '../../../sim/core/members/belief.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { Names } from '../../../ui/names.tsx'
+import { WholeWords } from '../../../ui/whole-words.tsx'
 import { AnswerBars } from '../../../views/compare/answer-bars.tsx'
 import { stopComparing } from '../../../views/compare/compare-button.tsx'
 import { comparisonManagerOf } from '../../../views/compare/comparison-manager.ts'
@@ -126,7 +126,7 @@ function suspectsFirst({ protocol, schedule }: Run): boolean {
 function Notes({ notes }: { readonly notes: readonly string[] }) {
   return notes.map((note) => (
     <p key={note} className="note">
-      <Names>{note}</Names>
+      <WholeWords>{note}</WholeWords>
     </p>
   ))
 }

@@ -16,6 +16,7 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
+import { WholeWords } from '../../../ui/whole-words.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { type Page, usePage } from '../../page.ts'
 import { finishGuide } from '../start-over.ts'
@@ -194,7 +195,7 @@ function GuidePrompt({ text, action: { label, press }, isNarration }: PromptProp
   useSpokenPrompt(text, press ? guide.press(label) : label, isNarration)
   return (
     <p>
-      <Names>{text}</Names>{' '}
+      <WholeWords>{text}</WholeWords>{' '}
       <strong>{press ? <GuideButton press={press}>{label}</GuideButton> : <Names>{label}</Names>}</strong>
     </p>
   )

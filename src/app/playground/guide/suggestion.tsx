@@ -20,7 +20,7 @@ import { isRunning } from '../../../sim/trace/frame.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { Names } from '../../../ui/names.tsx'
+import { WholeWords } from '../../../ui/whole-words.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
@@ -71,7 +71,7 @@ export function Suggestion({ run: handle }: RunProps) {
       <div>
         {isAsking && !isBrief && background && (
           <p className="background">
-            <Names>{background}</Names>
+            <WholeWords>{background}</WholeWords>
           </p>
         )}
         {isAsking &&
@@ -111,7 +111,7 @@ function ProtocolPrompt({ run, protocol }: LiveProps & { readonly protocol: stri
   return (
     <>
       <p className="suggestion-question">
-        <Names>{question}</Names>
+        <WholeWords>{question}</WholeWords>
       </p>
       <div className="suggestion-actions">
         <GuideButton disabled={isImpossible} press={() => void trySuggestion(run, does, node)}>
