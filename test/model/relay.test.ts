@@ -54,6 +54,20 @@ test('the original system’s caption of a removal names selectRandomNode', asyn
   )
 })
 
+test('a caption says that an ignored timestamp has expired', async () => {
+  const params = { ...ORIGINAL, tFailMs: 1000, tCleanupMs: 1000 }
+  const run = openStepping({ nodes: 5, params, actions: [{ at: 40, kind: 'kill', node: 3 }] })
+  await drawAt(run, 70)
+  expect((await stepUntil(run, /ignores/)).at(-1)).toMatch(/n\d ignores n3’s expired timestamp[.,]/)
+})
+
+test('a timestamp that is ignored for being too far ahead is not called expired', async () => {
+  const actions = [{ at: 40, kind: 'offset', node: 1, aheadMs: 3000 }]
+  const run = openStepping({ nodes: 3, params: { maxFutureMs: 1000 }, actions })
+  await drawAt(run, 50)
+  expect((await stepUntil(run, /ignores/)).at(-1)).toMatch(/It has \d newer entr\w+, but n\d ignores/)
+})
+
 /** Reads from the events themselves what preceded each send, and which deliveries changed an entry. */
 function historyOf(scenario, rounds) {
   const [functions, learned] = [new Map(), new Map()]

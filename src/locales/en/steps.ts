@@ -117,6 +117,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
     agreed: (node: number): string => `The states that it carries match ${nodeName(node)}’s list.`,
     ignored: (node: number, newer: number, ignored: number): string =>
       `It has ${entries(newer)}, but ${nodeName(node)} ignores ${ignored === newer ? plural(newer, 'it', 'them') : number(ignored)}.`,
+    expired: (node: number, members: Nodes, taken: number): string =>
+      `${nodeName(node)} ignores ${by(members, `${names(members)}’s expired timestamp`, `the expired timestamps of ${names(members)}`)}${taken > 0 ? `, and takes ${number(taken)} ${plural(taken, 'entry', 'entries')}` : ''}.`,
     updated: (node: number, member: number, column: string, old: string, now: string): string =>
       `${nodeName(node)} updates its ${column} for ${nodeName(member)}: ${old} → ${now}.`,
     replyOnItsWay: 'The reply is on its way.',

@@ -97,6 +97,8 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     agreed: (node) => `其中捎带的状态与 ${nodeName(node)} 的列表一致。`,
     ignored: (node, newer, ignored) =>
       `其中 ${number(newer)} 个条目较新，但 ${nodeName(node)} 忽略了 ${number(ignored)} 个。`,
+    expired: (node, members, taken) =>
+      `${nodeName(node)} 忽略了 ${names(members)} 已过期的时间戳${taken > 0 ? `，合并了 ${number(taken)} 个条目` : ''}。`,
     updated: (node, member, column, old, now) =>
       withSpaces`${nodeName(node)} 更新 ${nodeName(member)} 的${column}：${old} → ${now}。`,
     showReply: '查看应答',

@@ -244,8 +244,11 @@ function describeMerge(context: Context): string[] {
   if (merged.drains) {
     // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
     const newer = rows.filter(({ isNew }) => isNew)
-    const ignored = newer.filter(({ member }) => !changed.includes(member)).length
-    if (ignored > 0) return [t.steps.ignored(to, newer.length, ignored)]
+    const ignored = newer.map(({ member }) => member).filter((member) => !changed.includes(member))
+    if (ignored.length > 0)
+      return haveExpired(context, merge, ignored)
+        ? [t.steps.expired(to, ignored, newer.length - ignored.length)]
+        : [t.steps.ignored(to, newer.length, ignored.length)]
     // The entry that brings a member back has its own sentence, and the others would distract from it.
     if (step.happenings.some(revives)) return []
     const taken = changed.filter((member) => member !== to).length
@@ -264,6 +267,16 @@ function describeMerge(context: Context): string[] {
   const row = merged.row(to, old.member)
   const column = old.state === row.state ? 'value' : 'state'
   return [t.steps.updated(to, old.member, merged.headings[column], old[column], row[column])]
+}
+
+/** Whether the message's timestamps of these members are all older than the timeout, by the receiver's clock. */
+function haveExpired({ run, step }: Context, { flight }: Merge, members: readonly number[]): boolean {
+  const { protocol, schedule, details } = run
+  if (protocol.stamp !== 'timestamp' || runsScript(run, flight.to)) return false
+  const nowMs = schedule.clockOf(flight.to).at(step.happenings[0].tick)
+  const oldestMs = nowMs - Number(schedule.scenario.params.tFailMs)
+  const entries = details.contentOf(flight, step.after) ?? []
+  return members.every((one) => entries.some(({ member, stamp }) => member === one && stamp < oldestMs))
 }
 
 function describeRefutation({ run, t, step, after }: Context, { flight }: Merge): string {
