@@ -128,15 +128,21 @@ export function landingOf(
   if (rows.length === 0 && isScripted) note = t.merge.opaque
   const lines = rows.length > 0 ? members.map(rowOf) : []
   const card = messageCard({ heading: merge.shortKind, lines, note, ink: 'ink', omitsNames }, format)
-  const list = isLost || members.length === 0 ? null : { x: card.size.width + GAP, y: 0, ...format.size }
+  const list =
+    isLost || members.length === 0 ? null : { x: card.size.width + GAP, y: card.rowOffset, ...format.size }
   const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, members)
   const own = sizes?.table ?? format
   return {
-    size: list ? { width: list.x + list.width, height: Math.max(list.height, card.size.height) } : card.size,
+    size: list
+      ? { width: list.x + list.width, height: Math.max(list.y + list.height, card.size.height) }
+      : card.size,
     scale: scale * (compactScale ?? 1),
     copy: { x: 0, y: 0, ...card.size },
     list,
-    anchor: { x: card.valueRight - (own.valueRight - own.size.width / 2), y: own.size.height / 2 },
+    anchor: {
+      x: card.valueRight - (own.valueRight - own.size.width / 2),
+      y: card.rowOffset + own.size.height / 2,
+    },
     drawCopy: (pen, merged) => card.draw(pen, (row) => fateOf(row, merged)),
     drawList(pen, merged) {
       drawCard(pen, format.size, true)
@@ -153,7 +159,7 @@ export function landingOf(
       for (const [line, row] of lines.entries()) {
         const step = row && list && fateOf(row, merged) === 'taken' ? stepOf(row.member, merged) : 0
         if (!row || !list || step === 0 || step === 1) continue
-        const rowY = lineY(format, line)
+        const rowY = card.rowOffset + lineY(format, line)
         const from = { x: copyAt.x + card.valueRight, y: copyAt.y + rowY }
         const { x, y } = between(from, { x: list.x + format.valueRight, y: rowY }, step)
         const text = row.isAdded ? `+${row.text}` : row.text

@@ -16,6 +16,8 @@ export type Fate = 'plain' | 'new' | 'taken' | 'refused'
 /** A card that has been laid out. Lengths are in pixels at scale 1, measured from its top left corner. */
 export interface MessageCard {
   readonly size: Size
+  /** How far a second line of the heading moves the rows down. */
+  readonly rowOffset: number
   /** The x coordinate of the values' right edge. */
   readonly valueRight: number
   draw(pen: Pen, fateOf?: (row: MessageRow) => Fate): void
@@ -28,11 +30,12 @@ interface CardContent {
   /** A note below the lines; empty for none. */
   readonly note: string
   readonly ink: Ink
-  /** Set if the rows are named by the table beside the card. */
+  /** Set if the rows are named by the table beside the card. A heading such as UpdateMemberList then takes two lines. */
   readonly omitsNames?: boolean
 }
 
 const SMALL: Metrics = { headHeight: 18, rowHeight: 15, textSize: 12 }
+const HEADING_LINE = 12
 const PADDING = 6
 const MARK_WIDTH = 11
 const CARD_CORNER = 6
@@ -45,7 +48,11 @@ export function messageCard(
   { heading, lines, note, ink, omitsNames }: CardContent,
   metrics = SMALL,
 ): MessageCard {
-  const { headHeight, rowHeight, textSize } = metrics
+  const { rowHeight, textSize } = metrics
+  const headings = omitsNames ? heading.replace(/(?<=^[A-Z][a-z]+)(?=[A-Z])/, '\n').split('\n') : [heading]
+  const rowOffset = (headings.length - 1) * HEADING_LINE
+  const headHeight = metrics.headHeight + rowOffset
+  const rowY = (line: number): number => lineY(metrics, line) + rowOffset
   const rows = lines.filter((row) => row !== null)
   const widest = (texts: readonly string[], isBold: boolean): number =>
     Math.max(0, ...texts.map((text) => textWidth(text, textSize, isBold)))
@@ -59,7 +66,11 @@ export function messageCard(
     ) +
     MARK_WIDTH
   const small = SMALL.textSize - 1
-  const inner = Math.max(textWidth(heading, small, true), textWidth(note, small), rowWidth)
+  const inner = Math.max(
+    ...headings.map((line) => textWidth(line, small, true)),
+    textWidth(note, small),
+    rowWidth,
+  )
   const size = {
     width: inner + 2 * PADDING,
     height: headHeight + (lines.length + (note ? 1 : 0)) * rowHeight + 4,
@@ -79,20 +90,23 @@ export function messageCard(
   }
   return {
     size,
+    rowOffset,
     valueRight,
     draw(pen, fateOf = ({ isNew }) => (isNew ? 'new' : 'plain')) {
-      drawEnvelope(pen, size, heading, Math.min(headHeight - 1, 21), ink)
-      for (const [line, row] of lines.entries()) if (row) drawRow(pen, row, lineY(metrics, line), fateOf(row))
-      pen.text(note, PADDING, lineY(metrics, lines.length), { size: small, ink: 'soft' })
+      drawEnvelope(pen, size, headings, Math.min(metrics.headHeight - 1, 21) + rowOffset, ink)
+      for (const [line, row] of lines.entries()) if (row) drawRow(pen, row, rowY(line), fateOf(row))
+      pen.text(note, PADDING, rowY(lines.length), { size: small, ink: 'soft' })
     },
   }
 }
 
 /** Draws a card's outline and heading. */
-function drawEnvelope(pen: Pen, size: Size, heading: string, headHeight: number, ink: Ink): void {
+function drawEnvelope(pen: Pen, size: Size, headings: readonly string[], headHeight: number, ink: Ink): void {
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink, line: 1.25, radius: CARD_CORNER })
   pen.rect({ x: 0, y: 0, width: size.width, height: headHeight }, { fill: ink, radius: CARD_CORNER })
   pen.rect({ x: 0, y: headHeight / 2, width: size.width, height: headHeight / 2 }, { fill: ink })
   const style = { size: SMALL.textSize - 1, ink: 'paper', bold: true, anchor: 'middle' } as const
-  pen.text(heading, size.width / 2, headHeight / 2, { ...style, maxWidth: size.width - PADDING })
+  const firstY = (headHeight - (headings.length - 1) * HEADING_LINE) / 2
+  for (const [line, text] of headings.entries())
+    pen.text(text, size.width / 2, firstY + line * HEADING_LINE, { ...style, maxWidth: size.width - PADDING })
 }
