@@ -91,7 +91,7 @@ export function Listing({ run, text }: { readonly run: RunHandle; readonly text:
               <OriginalNotes
                 run={run}
                 text={text}
-                first={first}
+                line={line}
                 reveal={(line) => editor.current?.reveal(line)}
               />
             ) : (

@@ -9,8 +9,8 @@ import { InlineCode } from './inline-code.tsx'
 interface Props {
   readonly run: RunHandle
   readonly text: string
-  /** The function whose note is in view at first. */
-  readonly first: string | null
+  /** The line of the code's cursor, which moves with the marked line. Its function's note is kept in view. */
+  readonly line: number
   /** Scrolls the code to a line. */
   reveal(line: number): void
 }
@@ -20,15 +20,28 @@ export function lineOfFunction(text: string, name: string): number {
   return Math.max(1, text.split('\n').findIndex((line) => line.startsWith(`function ${name}(`)) + 1)
 }
 
-/** Scrolls only the notes. On a phone, `scrollIntoView` would move the page too. */
-function scrollToNote(note: HTMLElement | null): void {
-  const panel = note?.parentElement
-  if (note && panel) panel.scrollTop += note.getBoundingClientRect().top - panel.getBoundingClientRect().top
+/** Returns the name of the note that is about a line. */
+export function noteOfLine(text: string, line: number): string {
+  const heads = text.split('\n', line).map((one) => /^function (\w+)/.exec(one)?.[1])
+  return heads.findLast(Boolean) ?? 'variables'
 }
 
-export function OriginalNotes({ run, text, first, reveal }: Props) {
+/** Scrolls only the notes. On a phone, `scrollIntoView` would move the page too. */
+function keepInView(note: HTMLElement | null): (() => void) | undefined {
+  const panel = note?.parentElement
+  if (!note || !panel) return
+  const observer = new ResizeObserver(() => {
+    const [inner, outer] = [note.getBoundingClientRect(), panel.getBoundingClientRect()]
+    if (inner.top < outer.top || inner.bottom > outer.bottom) panel.scrollTop += inner.top - outer.top
+  })
+  observer.observe(panel)
+  return () => observer.disconnect()
+}
+
+export function OriginalNotes({ run, text, line, reveal }: Props) {
   const { language, codeView } = useMessages()
   const original = ORIGINAL_TEXTS[language].comparison
+  const current = noteOfLine(text, line)
   const runAsWritten = async (): Promise<void> => {
     const opening = run.load(STORM_DEMONSTRATION)
     void run.player.playAfter(opening)
@@ -36,9 +49,17 @@ export function OriginalNotes({ run, text, first, reveal }: Props) {
   }
   return (
     <>
-      <p className="code-reference">{original.source}</p>
+      <p className="code-reference">
+        <InlineCode>{original.source}</InlineCode>
+      </p>
       {Object.entries(original.notes).map(([name, { there, here }]) => (
-        <div key={name} ref={name === first ? scrollToNote : undefined} className="code-original" role="note">
+        <div
+          key={name}
+          ref={name === current && line > 1 ? keepInView : undefined}
+          className="code-original"
+          role="note"
+          aria-current={name === current}
+        >
           <button type="button" onClick={() => reveal(lineOfFunction(text, name))}>
             {name === 'variables' ? codeView.shownStep.variables : <code translate="no">{name}</code>}
           </button>

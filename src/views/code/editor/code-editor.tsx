@@ -131,11 +131,11 @@ export function CodeEditor(props: Props) {
 }
 
 /** Enough to show the lines around it, such as the head of its function. */
-const REVEAL_MARGIN = 96
+const REVEAL_MARGIN_LINES = 6
 
 function revealLine(view: EditorView, line: number): void {
   const offset = offsetOf(view.state.doc, { line, column: 1 })
-  const yMargin = Math.min(REVEAL_MARGIN, view.dom.clientHeight / 3)
+  const yMargin = Math.min(REVEAL_MARGIN_LINES * view.defaultLineHeight, 0.4 * view.dom.clientHeight)
   // Someone who is editing keeps their place.
   const selection = view.state.readOnly ? { anchor: offset } : view.state.selection
   view.dispatch({ selection, effects: EditorView.scrollIntoView(offset, { yMargin }) })

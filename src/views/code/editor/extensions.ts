@@ -14,7 +14,7 @@ import {
   tooltips,
 } from '@codemirror/view'
 import type { Messages } from '../../../locales/index.ts'
-import { THEME } from './theme.ts'
+import { THEME, WHOLE_LINES } from './theme.ts'
 
 /**
  * Closes whatever is open, and lets the next Tab move the focus. CodeMirror does that only for two seconds,
@@ -56,6 +56,7 @@ const READING: Extension = [
 export const READ_ONLY: Extension = [
   EditorState.readOnly.of(true),
   EditorView.contentAttributes.of({ inputmode: 'none' }),
+  WHOLE_LINES,
   READING,
 ]
 

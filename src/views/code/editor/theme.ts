@@ -8,6 +8,7 @@ import { EditorView } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 
 const CODE_FONT = { fontFamily: 'var(--code-font)', fontSize: 'var(--text-2)' }
+const LINE_HEIGHT = '1.125rem'
 const FOCUS_RING = '3px solid var(--focus)'
 
 const HIGHLIGHTING = HighlightStyle.define([
@@ -30,7 +31,7 @@ const TEXT = {
     border: FOCUS_RING,
     pointerEvents: 'none',
   },
-  '.cm-scroller': { ...CODE_FONT, overflow: 'auto', lineHeight: '1.125rem' },
+  '.cm-scroller': { ...CODE_FONT, overflow: 'auto', lineHeight: LINE_HEIGHT },
   code: CODE_FONT,
   '.cm-content': { paddingBlock: 'var(--space-2) var(--space-6)', caretColor: 'var(--ink)' },
   '.cm-line': { paddingInline: 'var(--space-3)' },
@@ -58,14 +59,16 @@ const MARKS = {
   '.cm-line[data-note]::after': {
     content: 'attr(data-note)',
     display: 'inline-block',
-    margin: '1px 0 1px 2ch',
+    // With its border, it is as high as a line.
+    marginLeft: '2ch',
+    verticalAlign: 'top',
     padding: '0 var(--space-3)',
     border: '1px solid var(--follow)',
     borderRadius: 'var(--radius-1)',
     background: 'var(--panel)',
     color: 'var(--follow)',
     fontSize: 'var(--text-1)',
-    lineHeight: '1rem',
+    lineHeight: `calc(${LINE_HEIGHT} - 2px)`,
   },
   '.cm-marked[data-note]::after': { fontWeight: '650' },
 }
@@ -173,6 +176,16 @@ const SEARCH = {
   '.cm-searchMatch': { background: 'var(--warn)', outline: '1px solid var(--field)' },
   '.cm-searchMatch-selected': { outline: '2px solid var(--ink)' },
 }
+
+/** Keeps the edges of a listing from cutting through a line. */
+export const WHOLE_LINES: Extension = EditorView.theme({
+  '@media screen': {
+    '&': { maxHeight: `round(down, 100%, ${LINE_HEIGHT})` },
+    '.cm-scroller': { scrollSnapType: 'y proximity' },
+    '.cm-scroller .cm-content': { paddingBlock: 0 },
+    '.cm-line': { scrollSnapAlign: 'start' },
+  },
+})
 
 export const THEME: Extension = [
   syntaxHighlighting(HIGHLIGHTING),
