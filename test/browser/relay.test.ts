@@ -57,3 +57,42 @@ test('a presented large cluster also leads back to the graph', async ({ page }) 
   await expect(page.locator('#view-graph')).not.toHaveAttribute('inert')
   await expect(back).toHaveCount(0)
 })
+
+test('a lecture reaches the code by a click, and sees whole lines beside the marked one’s note', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openPage(page)
+  await call(page, 'load', { nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 } })
+  await page.keyboard.press('p')
+  await expect(page.locator('.original-functions dd').last()).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: 'Next step' }).click()
+  await page.locator('.presenter-tools').getByRole('button', { name: 'Code' }).click()
+  await expect(page.locator('.cm-marked').first()).toContainText('memberList[id] = list[id]')
+  await expect(page.locator('.code-original', { hasText: 'newer timestamp wins' })).toBeInViewport({
+    ratio: 0.99,
+  })
+  const visibleShares = () =>
+    page.locator('.cm-scroller').evaluate((scroller) => {
+      const { top, bottom } = scroller.getBoundingClientRect()
+      return [...scroller.querySelectorAll('.cm-line')]
+        .map((line) => line.getBoundingClientRect())
+        .map((box) => (Math.min(box.bottom, bottom) - Math.max(box.top, top)) / box.height)
+        .filter((share) => share > 0.1)
+    })
+  await expect.poll(async () => Math.min(...(await visibleShares()))).toBeGreaterThan(0.9)
+  expect((await visibleShares()).length).toBeGreaterThanOrEqual(15)
+})
+
+test('the timeout’s handle leaves the mark of a detection visible', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openPage(page)
+  const actions = [{ at: 40, kind: 'kill', node: 3 }]
+  await call(page, 'load', { nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 }, actions })
+  await call(page, 'select', 3)
+  await page.keyboard.press('p')
+  await call(page, 'seek', 240)
+  const knob = await page.locator('.age-chart .knob').boundingBox()
+  const mark = await page.locator('.age-chart .chart .marker').last().boundingBox()
+  expect(mark.x + mark.width).toBeLessThan(knob.x)
+})

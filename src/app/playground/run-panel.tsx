@@ -53,6 +53,7 @@ export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isEx
   const { hasAllPairs } = useCapabilities(run)
   const isPaired = useIsPaired(run)
   const embedded = useViewState(run, isEmbedded)
+  const isOriginal = useRun(run, ({ scenario }) => isOriginalSystem(scenario))
   // A presented comparison has its answer on the stage. A hidden chart would still mark its node in the graph.
   if (isPresenting && isPaired) return null
   if (isPresenting)
@@ -61,6 +62,7 @@ export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isEx
         <PresenterActions run={run} />
         <TopicSection run={run} isExpanded={isExpanded} />
         <Merge run={run} />
+        {isOriginal && <OriginalPanel run={run} />}
       </>
     )
   if (isPaired)

@@ -6,6 +6,7 @@ import { actualSides } from '../../model/simulated/sides.ts'
 import { latestDetection, tradeOffOf } from '../../model/trade-off.ts'
 import { useLive } from '../../model/use-run.ts'
 import { explainedObserverOf, observerChoiceOf } from '../../model/why/observer.ts'
+import { isOriginalSystem } from '../../session/original-system.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
@@ -142,7 +143,9 @@ function useTopicParts(run: Run) {
   const isIdle = !isChanged && givenUp + suspected === 0 && !isFollowing && !isInGuide
   const hasFigures = detectsFailures(run.protocol) && (isInGuide || !isFollowing)
   const canChart = hasFigures && ageMeasureOf({ run, frame, t }) !== null
-  return { hasFigures, hasChart: canChart && (!isIdle || selected !== null || present), isIdle }
+  // A presentation has room for it from the start, unless the article's functions are there.
+  const hasRoom = present && !isOriginalSystem(schedule.scenario)
+  return { hasFigures, hasChart: canChart && (!isIdle || selected !== null || hasRoom), isIdle }
 }
 
 /** A phone's low sheet has room for one part. It scrolls to the topic when the user follows an update or moves the slider. */

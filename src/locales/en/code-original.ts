@@ -12,6 +12,16 @@ export const enOriginal = {
   ],
   limit: (nodes: number): string => `Relay takes so many messages that it runs with at most ${nodes} nodes.`,
   showCode: 'Show the playground’s version of the code',
+  /** What a presentation has room for. */
+  functions: {
+    heading: 'The article’s functions',
+    purposes: {
+      Gossip: 'Sends the list to a random member.',
+      Receive: 'Stores what arrives, and calls UpdateMemberList.',
+      UpdateMemberList: 'Sends the list to every member.',
+      selectRandomNode: 'Is meant to delete expired entries, and picks one of the rest.',
+    },
+  },
   /** The Code view's notes. */
   comparison: {
     source:

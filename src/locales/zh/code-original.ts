@@ -12,6 +12,15 @@ export const zhOriginal: typeof enOriginal = {
   ],
   limit: (nodes) => `转发产生的消息很多，因此最多运行 ${nodes} 个节点。`,
   showCode: '查看本项目实现的代码',
+  functions: {
+    heading: '原文的函数',
+    purposes: {
+      Gossip: '把列表发给一个随机成员。',
+      Receive: '保存收到的信息，再调用 UpdateMemberList。',
+      UpdateMemberList: '把列表发给所有成员。',
+      selectRandomNode: '本意是移除过期条目，再从其余成员中随机选一个。',
+    },
+  },
   comparison: {
     source: '本项目实现的是短文《golang实现gossip协议》。文中的代码只是草稿，无法编译。',
     there: '原文：',

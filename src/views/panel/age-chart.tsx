@@ -24,8 +24,10 @@ import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 const HEIGHT_PX = 188
 /** A presentation has larger type, and shares its column with a node's actions. */
 const PRESENTED_HEIGHT_PX = 132
-/** The handle's knob is mostly in the margin, where it covers no line. */
-const KNOB_OUTSET_PX = 5
+/** The handle's knob stands this far beside the plot, because the newest verdict's mark is at the end of its line. */
+const KNOB_OUTSET_PX = 20
+/** What the knob needs besides the chart's own margin. */
+const KNOB_MARGIN_PX = 15
 /** The line's label and the marks need the rest of the plot's height. */
 const MAX_LINE_SHARE = 0.94
 const FONT_PX = 12
@@ -98,7 +100,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
         <Names>{after}</Names>
       </h3>
       <Chart
-        width={width}
+        width={Math.max(0, width - KNOB_MARGIN_PX * fontScale())}
         height={(isPresented ? PRESENTED_HEIGHT_PX : HEIGHT_PX) * fontScale()}
         label={heading}
         x={{ domain: [fromTick, toTick], unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
@@ -118,7 +120,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
             direction="vertical"
             peak={ages.peak}
             path={`M${left},${y(timeout.line)}H${right}`}
-            knob={{ x: right + KNOB_OUTSET_PX, y: y(timeout.line) }}
+            knob={{ x: right + KNOB_OUTSET_PX * fontScale(), y: y(timeout.line) }}
             valueAt={(point) => y.copy().clamp(false).invert(point.y)}
           />
         )}
@@ -194,7 +196,7 @@ function AgeLines({
           />
         ))}
       </svg>
-      <path className="limit" d={`M${left},${y(limit)}H${right}`} />
+      <path className="limit" d={`M${left},${y(limit)}H${right + KNOB_OUTSET_PX * fontScale()}`} />
     </>
   )
 }

@@ -3,7 +3,9 @@ import { isEmbedded } from '../../../session/page-parts.ts'
 import './stage-head.css'
 import { useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
-import { useShown, useViewState } from '../../../model/use-run.ts'
+import { useRun, useShown, useViewState } from '../../../model/use-run.ts'
+import { isOriginalSystem } from '../../../session/original-system.ts'
+import { runsOriginalRule } from '../../../session/script/original-rule.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -92,6 +94,18 @@ export function StageHead({ run }: SessionProps) {
       {views.backToGraph}
     </button>
   )
+  // A lecture on the article also needs a way to its functions. A phone's row has no room for that.
+  const isOriginal = useRun(run, ({ scenario }) => isOriginalSystem(scenario) || runsOriginalRule(scenario))
+  const waysFromGraph = has.hasTrace && (
+    <>
+      {compareButton}
+      {isOriginal && !narrow && (
+        <button type="button" className="quiet code-button" onClick={() => showView(run.viewState, 'code')}>
+          {views.names.code}
+        </button>
+      )}
+    </>
+  )
   const runTools = simulation && !present && <RunTools run={simulation} />
   const hasCaption = simulation !== null && caption !== null
   const hasObserver = simulation !== null && observer !== null
@@ -117,9 +131,7 @@ export function StageHead({ run }: SessionProps) {
       )}
       {present && hasTools && simulation && (
         <PresenterTools run={simulation}>
-          {!comparing &&
-            !isLesson &&
-            (view === DEFAULT_VIEW.name ? has.hasTrace && compareButton : graphButton)}
+          {!comparing && !isLesson && (view === DEFAULT_VIEW.name ? waysFromGraph : graphButton)}
         </PresenterTools>
       )}
       <div className="stage-tools">

@@ -168,6 +168,10 @@ test('it opens no cluster whose relaying would slow the page', async () => {
 })
 
 test.each([en, zh])('the panel names the article’s functions in $language', async (t) => {
-  const names = textsOf(<OriginalPanel run={await openOriginal()} />, t, /<code[^>]*>(.*?)<\/code>/g)
-  expect(names).toEqual(['Gossip', 'Receive', 'UpdateMemberList', 'selectRandomNode'])
+  const run = await openOriginal()
+  for (const present of [false, true]) {
+    run.viewState.set({ present })
+    const names = textsOf(<OriginalPanel run={run} />, t, /<code[^>]*>(.*?)<\/code>/g)
+    expect(names).toEqual(['Gossip', 'Receive', 'UpdateMemberList', 'selectRandomNode'])
+  }
 })
