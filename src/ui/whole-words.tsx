@@ -1,6 +1,6 @@
 import { Fragment, memo } from 'react'
+import { hasChinese, unbreakablePieces } from '../locales/words.ts'
 import { Names } from './names.tsx'
-import { hasChinese, unbreakablePieces } from './words.ts'
 
 /** Like `Names`, for text that wraps. Chinese then breaks only between words, and no character is added to it. */
 export const WholeWords = memo(function WholeWords({ children }: { readonly children: string }) {

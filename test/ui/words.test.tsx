@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { unbreakablePieces } from '../../src/locales/words.ts'
 import { wrapText } from '../../src/ui/draw/pen.ts'
 import { WholeWords } from '../../src/ui/whole-words.tsx'
-import { unbreakablePieces } from '../../src/ui/words.ts'
 
 const CAPTION = 'n3 写下时间戳（表示“我还存活”），随后宕机。其他节点 5\u00a0秒后判定它失效，这不是误报。'
 const TERMS = ['时间戳', '存活”），', '（表示', '宕机。', '节点', '5\u00a0秒', '判定', '失效，', '误报。']

@@ -1,7 +1,7 @@
 /**
  * Adds shapes in a local coordinate system, so that a table is laid out once and drawn at any place and size.
  */
-import { unbreakablePieces } from '../words.ts'
+import { unbreakablePieces } from '../../locales/words.ts'
 import type { Box, Point } from './geometry.ts'
 import type { Ink, Label, Rect, Shape } from './shape.ts'
 import { widthInEms } from './text-width.ts'

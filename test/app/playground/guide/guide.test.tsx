@@ -8,7 +8,7 @@ import { defaultScenario } from '../../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { drawAt, openLocalRun } from '../../../support/open-run.ts'
 import { openPage } from '../../../support/page.ts'
-import { markupOf } from '../../../support/page-text/render.tsx'
+import { markupOf, plain } from '../../../support/page-text/render.tsx'
 
 test.each([
   [en, 'presumes it dead', 'We went back in time.'],
@@ -27,9 +27,9 @@ test.each([
     for (const countedTick of [100, tick - 1]) {
       const page = openPage(run, { t })
       page.guide.set({ countedTick })
-      const markup = markupOf(<Guide run={run} />, t, page)
-      expect(markup).toContain(accusation)
-      expect(markup.includes(note)).toBe(countedTick > tick)
+      const text = plain(markupOf(<Guide run={run} />, t, page))
+      expect(text).toContain(accusation)
+      expect(text.includes(note)).toBe(countedTick > tick)
     }
   },
 )
