@@ -17,7 +17,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Notice } from '../../../ui/overlays/notice.tsx'
 import { createSizeObserver } from '../../../ui/size-observer.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
-import { ObserverBanner } from '../../../views/panel/observer-banner.tsx'
+import { lazy } from '../../../views/lazy.tsx'
 import {
   DEFAULT_VIEW,
   isUnsupported,
@@ -32,6 +32,10 @@ import { usePage } from '../../page.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
+
+const ObserverBanner = lazy(
+  async () => (await import('../../../views/panel/observer-banner.tsx')).ObserverBanner,
+)
 
 /** Tells the views how much of the stage's top is covered. */
 function publishInset(head: HTMLDivElement): () => void {
