@@ -68,7 +68,7 @@ test('a lecture reaches the code by a click, and sees whole lines beside the mar
   await expect(page.locator('.original-functions dd').last()).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'Next step' }).click()
   await page.locator('.presenter-tools').getByRole('button', { name: 'Code' }).click()
-  await expect(page.locator('.cm-marked').first()).toContainText('memberList[id] = list[id]')
+  await expect(page.locator('.cm-marked').first()).toContainText('beliefs[id] = LIVE')
   await expect(page.locator('.code-original', { hasText: 'newer timestamp wins' })).toBeInViewport({
     ratio: 0.99,
   })

@@ -165,6 +165,14 @@ function removesMost({ changes }: ViewUpdate): boolean {
  */
 function createView(host: HTMLElement, shell: Shell, props: () => Props): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
+  let lineHeight: number | null = null
+  // Presenting changes the size of the type, which would move a listing's current line out of view.
+  const keepPlace = EditorView.updateListener.of(({ view, state, geometryChanged }) => {
+    if (!geometryChanged || !state.readOnly) return
+    const hasChanged = lineHeight !== null && lineHeight !== view.defaultLineHeight
+    lineHeight = view.defaultLineHeight
+    if (hasChanged) revealLine(view, state.doc.lineAt(state.selection.main.head).number)
+  })
   const listener = EditorView.updateListener.of((update) => {
     const { state, startState, docChanged, selectionSet } = update
     // While nothing can be typed, Space and the letters still control the run.
@@ -183,7 +191,14 @@ function createView(host: HTMLElement, shell: Shell, props: () => Props): Editor
     },
   })
   const { initialSource, initialLine, editing } = props()
-  const extensions = [configuration.of([]), editing ? EDITING : READ_ONLY, numbers, LINE_MARKS, listener]
+  const extensions = [
+    configuration.of([]),
+    editing ? EDITING : READ_ONLY,
+    numbers,
+    LINE_MARKS,
+    listener,
+    keepPlace,
+  ]
   const view = new EditorView({ root, parent: root, state: restoreState(shell, initialSource, extensions) })
   const anchor = offsetOf(view.state.doc, { line: initialLine, column: 1 })
   view.dispatch({ selection: { anchor } })

@@ -14,7 +14,8 @@ import {
   tooltips,
 } from '@codemirror/view'
 import type { Messages } from '../../../locales/index.ts'
-import { THEME, WHOLE_LINES } from './theme.ts'
+import { THEME } from './theme.ts'
+import { WHOLE_LINES } from './whole-lines.ts'
 
 /**
  * Closes whatever is open, and lets the next Tab move the focus. CodeMirror does that only for two seconds,

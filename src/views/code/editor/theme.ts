@@ -8,7 +8,7 @@ import { EditorView } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 
 const CODE_FONT = { fontFamily: 'var(--code-font)', fontSize: 'var(--text-2)' }
-const LINE_HEIGHT = '1.125rem'
+export const LINE_HEIGHT = '1.125rem'
 const FOCUS_RING = '3px solid var(--focus)'
 
 const HIGHLIGHTING = HighlightStyle.define([
@@ -176,16 +176,6 @@ const SEARCH = {
   '.cm-searchMatch': { background: 'var(--warn)', outline: '1px solid var(--field)' },
   '.cm-searchMatch-selected': { outline: '2px solid var(--ink)' },
 }
-
-/** Keeps the edges of a listing from cutting through a line. */
-export const WHOLE_LINES: Extension = EditorView.theme({
-  '@media screen': {
-    '&': { maxHeight: `round(down, 100%, ${LINE_HEIGHT})` },
-    '.cm-scroller': { scrollSnapType: 'y proximity' },
-    '.cm-scroller .cm-content': { paddingBlock: 0 },
-    '.cm-line': { scrollSnapAlign: 'start' },
-  },
-})
 
 export const THEME: Extension = [
   syntaxHighlighting(HIGHLIGHTING),
