@@ -49,6 +49,8 @@ const MERGE = [0.55, 1] as const
 const LIFTED = 0.02
 /** How far from the sender's ring a copy starts if it grows out of the node, in pixels. */
 const START_GAP = 8
+/** The points of the arrow that a card and its tab avoid, as shares of its length. */
+const ARROW_SHARES = [0.1, 0.3, 0.5, 0.7, 0.85, 0.97]
 /** The ever smaller forms that a merge tries if it would hide a node. */
 const COMPACT_FORMS = [
   { compactScale: 1 },
@@ -81,10 +83,12 @@ export function exchangeScene(
     ...restingPlaces(input, merge, landing, end, isMovedList ? ownBox : null, labels),
   })
   let placed = place(whole)
-  if (placed.card.y !== placed.block.y) {
-    // Row beside row, the card needs no names, and without them it may fit there.
+  const gap = distance(placed.card, placed.block)
+  if (placed.card.y !== placed.block.y || gap > placed.card.width) {
+    // Row beside row, the card needs no names, and without them it may fit there, or much nearer.
     const narrow = place(landingOf(input, tables, merge, { omitsNames: true }))
-    if (distance(narrow.card, narrow.block) === 0) placed = narrow
+    const isInLine = narrow.card.y === narrow.block.y
+    if (isInLine && distance(narrow.card, narrow.block) < gap / 2) placed = narrow
   }
   const mayShrink = whole.list !== null && level !== 'table' && !tables.lists.table
   for (const form of mayShrink ? COMPACT_FORMS : []) {
@@ -164,7 +168,7 @@ function tabOf(text: string, scale: number): TextBox {
  */
 function placeTab(
   input: SceneInput,
-  involved: readonly number[],
+  involved: readonly [from: number, to: number],
   { width, height }: Size,
   card: Box,
   texts: readonly Box[],
@@ -177,7 +181,10 @@ function placeTab(
   )
   const bodies = input.positions.map((position) => squareAt(position, input.radius))
   const ends = involved.map((node) => bodies[node] as Box)
+  const route = routeBetween(input, ...involved)
+  const arrow = ARROW_SHARES.map((share) => squareAt(pointOn(route, share), 6))
   return (
+    firstClear(places, [...bodies, ...tools, ...texts, ...arrow], room) ??
     firstClear(places, [...bodies, ...tools, ...texts], room) ??
     firstClear(places, [...ends, ...tools, ...texts], room) ??
     clearPlace(input, places[0] as Box, { involved, texts: [card, ...texts] })
@@ -206,7 +213,7 @@ function restingPlaces(
   const obstacles = {
     involved: [from, to],
     texts: [...lists, ...labels, ...(list ? [] : [squareAt(end, 10)])],
-    arrow: [0.1, 0.3, 0.5, 0.7, 0.85, 0.97].map((share) => pointOn(route, share)),
+    arrow: ARROW_SHARES.map((share) => pointOn(route, share)),
   }
   const cardSize = scaled(landing.copy, scale)
   const block = clearPlace(input, { ...wanted, ...size }, obstacles)
