@@ -11,7 +11,9 @@ import type { ViewState } from '../../session/view-state.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { CurveChart } from '../spread/curve-chart.tsx'
+import { lazy } from '../lazy.tsx'
+
+const CurveChart = lazy(async () => (await import('../spread/curve-chart.tsx')).CurveChart)
 
 const CHART_HEIGHT_PX = 160
 /** The most counts that fit in one line on a phone. */
