@@ -58,7 +58,7 @@ test('a caption says that an ignored timestamp has expired', async () => {
   const params = { ...ORIGINAL, tFailMs: 1000, tCleanupMs: 1000 }
   const run = openStepping({ nodes: 5, params, actions: [{ at: 40, kind: 'kill', node: 3 }] })
   await drawAt(run, 70)
-  expect((await stepUntil(run, /ignores/)).at(-1)).toMatch(/n\d ignores n3’s expired timestamp[.,]/)
+  expect((await stepUntil(run, /ignores|expired/)).at(-1)).toMatch(/n3’s has expired|expired timestamp of n3/)
 })
 
 test('a timestamp that is ignored for being too far ahead is not called expired', async () => {

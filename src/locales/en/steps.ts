@@ -118,7 +118,9 @@ export const enSteps = ({ number, plural, list }: Format) => {
     ignored: (node: number, newer: number, ignored: number): string =>
       `It has ${entries(newer)}, but ${nodeName(node)} ignores ${ignored === newer ? plural(newer, 'it', 'them') : number(ignored)}.`,
     expired: (node: number, members: Nodes, taken: number): string =>
-      `${nodeName(node)} ignores ${by(members, `${names(members)}’s expired timestamp`, `the expired timestamps of ${names(members)}`)}${taken > 0 ? `, and takes ${number(taken)} ${plural(taken, 'entry', 'entries')}` : ''}.`,
+      taken === 0
+        ? `${nodeName(node)} ignores the expired ${by(members, 'timestamp', 'timestamps')} of ${names(members)}.`
+        : `${nodeName(node)} takes ${number(taken)} ${plural(taken, 'timestamp', 'timestamps')}, but ${by(members, `${names(members)}’s has`, `those of ${names(members)} have`)} expired.`,
     updated: (node: number, member: number, column: string, old: string, now: string): string =>
       `${nodeName(node)} updates its ${column} for ${nodeName(member)}: ${old} → ${now}.`,
     replyOnItsWay: 'The reply is on its way.',
