@@ -11,6 +11,7 @@ import { CopyButton } from '../../ui/controls/copy-button.tsx'
 import { offerFocus } from '../../ui/focus.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
@@ -209,7 +210,11 @@ function StopCard({ question, texts, session, state }: StopProps) {
     <>
       <div className="lesson-stop" aria-live="polite">
         {texts.question !== '' && texts.scene !== '' && <p className="lesson-scene">{texts.scene}</p>}
-        {heading !== '' && <h2>{keepUnits(heading)}</h2>}
+        {heading !== '' && (
+          <h2>
+            <WholeWords>{keepUnits(heading)}</WholeWords>
+          </h2>
+        )}
         {state.outcomes[state.question]?.didHappen === false && phase !== 'ask' && (
           <p>{lessons.didNotHappen(question.lastRound)}</p>
         )}
