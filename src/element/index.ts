@@ -54,7 +54,7 @@ const { share, min, max, narrowBelow, narrow } = EMBED_HEIGHT
  * page, so it is right when a deck measures its slides, and for the width of the paper.
  */
 const STYLE = `
-  :host { display: block; break-inside: avoid }
+  :host { display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); break-inside: avoid }
   :host([hidden]) { display: none }
   .box { display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); height: 100%; max-height: inherit; min-height: inherit; overflow: clip }
   .box > * { grid-area: 1 / 1 }

@@ -15,9 +15,9 @@ const EMBEDDINGS = {
 }
 
 /** Opens notes on another origin, which have a text field at the top and the playground far below. */
-async function openNotes(page, embedded) {
+async function openNotes(page, embedded, doctype = '<!doctype html>') {
   const gap = '<div style="height:2500px"></div>'
-  html = `<!doctype html><link rel="icon" href="data:,"><input autofocus>${gap}${embedded}${gap}`
+  html = `${doctype}<link rel="icon" href="data:,"><input autofocus>${gap}${embedded}${gap}`
   await page.goto(`http://127.0.0.1:${server.address().port}`)
   await expect(page.locator('input')).toBeFocused()
   return page.frames()[1]
@@ -126,9 +126,11 @@ test('the element has its height before the page answers, unless the host sets o
     'height:300px',
     'height:900px',
   ]
-  await openNotes(page, `<script src="${baseURL}element.js"></script>${styles.map(element).join('')}`)
-  const heights = await page
-    .locator('iframe')
-    .evaluateAll((frames) => frames.map((frame) => frame.offsetHeight))
-  expect(heights).toEqual([640, 480, 620, 820, 300, 900])
+  const elements = `<script src="${baseURL}element.js"></script>${styles.map(element).join('')}`
+  // Without a doctype, a height in percent refers to the window.
+  for (const doctype of ['<!doctype html>', '']) {
+    await openNotes(page, elements, doctype)
+    const heights = await page.locator('iframe').evaluateAll((all) => all.map((frame) => frame.offsetHeight))
+    expect(heights).toEqual([640, 480, 620, 820, 300, 900])
+  }
 })

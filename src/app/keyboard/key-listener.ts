@@ -91,6 +91,9 @@ function isPresenting(): boolean {
 /** In an open lesson, the clicker steps through the lesson. */
 const LESSON_STEPPER = '[data-led]'
 
+/** After a click on the code's step buttons, Up and Down go on stepping by lines. */
+const LINE_STEPPER = '.step-buttons'
+
 /** Text inputs keep all keys. One in a shadow root is hidden from the window, so its host is marked. */
 const TEXT_INPUT = 'textarea, [data-text-input], input:not([type=range], [type=checkbox], [type=radio])'
 
@@ -137,7 +140,8 @@ function isFreeAfterClick(event: KeyboardEvent, key: string): boolean {
   if (key === 'Escape' || (shiftKey && key.startsWith('Arrow'))) return false
   const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null
   if (isIn(TEXT_INPUT)) return false
-  return clickerKeyOf(event) !== undefined || !(NAVIGATION_KEYS.test(key) && isIn(NAVIGABLE))
+  if (clickerKeyOf(event) !== undefined) return !isIn(LINE_STEPPER)
+  return !(NAVIGATION_KEYS.test(key) && isIn(NAVIGABLE))
 }
 
 /** Presentation mode can be toggled in a dialog too. */
