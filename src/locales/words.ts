@@ -7,9 +7,9 @@ const segmenter = Intl.Segmenter && new Intl.Segmenter('zh', { granularity: 'wor
  * A line may start with an opening mark, a prefix, or a word of several characters. Other single characters stay with
  * what precedes them, because the dictionary takes terms apart that it does not know, such as 时间戳 and 宕机.
  */
-const STARTS_LINE = /^(\p{Script=Han}{2}|[（“《已未不被本])/u
+const STARTS_LINE = /^(\p{Script=Han}{2}|[（“《已未不被本较])/u
 const ENDS_LINE = /[ ，。、：；！？]$/
-const CANNOT_END_LINE = /[（“《已未不被本\u00a0]$/
+const CANNOT_END_LINE = /[（“《已未不被本较\u00a0]$/
 const CANNOT_START_LINE = /^[ ，。、：；！？）”》]/
 
 export function hasChinese(text: string): boolean {

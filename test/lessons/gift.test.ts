@@ -14,7 +14,7 @@ import { play, scenarioOf, traceOf } from '../support/play.ts'
 const NUMBERS: Record<string, { right: number[]; wrong: number[] }> = {
   'rumour 1': { right: [5, 6], wrong: [3, 7, 8] },
   'asking 1': { right: [5, 6], wrong: [1] },
-  'asking 2': { right: [2, 3], wrong: [5, 6, 7] },
+  'asking 2': { right: [2, 3, 4], wrong: [5, 6, 7] },
   'topology 1': { right: [29, 30], wrong: [15] },
   'topology 2': { right: [28], wrong: [14, 112] },
   'patience 1': { right: [8, 10, 12], wrong: [0, 5, 7, 13] },

@@ -122,8 +122,7 @@ function AnswerTask(props: Props) {
   const round = usePlayer(run, ({ cursorTick }) =>
     Math.floor(cursorTick / run.store.get().scenario.params.ticksPerRound),
   )
-  // The run of an answer from an earlier visit need not be played again.
-  const [hasPlayed, setHasPlayed] = useState(hasPractised(answer))
+  const [hasPlayed, setHasPlayed] = useState(false)
   if (!hasPlayed && !isPreparing && check && round >= check.firstRound) setHasPlayed(true)
   const marked = useVerdict(run, practice, result)
   const verdict = hasPlayed ? marked : 'unplayed'

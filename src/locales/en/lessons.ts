@@ -188,7 +188,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
   marking: {
     estimate: 'An estimate may be off by a fifth, or by one step.',
-    exact: 'This is no estimate, so only the nearest value counts.',
+    exact: 'In this question, only the nearest value counts.',
   },
   tooHigh: 'It is too high.',
   tooLow: 'It is too low.',

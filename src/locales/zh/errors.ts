@@ -81,7 +81,7 @@ export const zhErrors = (
     'call-without-draw': () => '指定通信对象是代替一次随机选择，而广播和轮询探测不做这种选择。',
     'call-too-large': ({ maximum }) => `只有不超过 ${maximum} 个节点的集群才能指定通信对象。`,
     'too-many-actions': ({ value, maximum }) =>
-      `${figure(value)} 个操作超出上限：一次运行最多 ${figure(maximum)} 个。请删除一些，或重新开始。`,
+      `${figure(value)} 个操作超出上限：一次运行最多 ${figure(maximum)} 个。请删除一些，或恢复默认。`,
     'not-a-lesson': ({ name }) => `这不是本页能打开的课程：“${name}”缺失或有误。请重新索取链接。`,
     'not-json': () => '无法读取运行。链接或文件可能不完整，请重新完整复制。',
     'too-long': ({ maximum }) => `内容过长，无法打开：最多 ${figure(maximum)} 个字符。`,

@@ -182,7 +182,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   verdicts: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
   marking: {
     estimate: '估计值允许偏差五分之一，或滑块的一格。',
-    exact: '本题不是估计，只有最接近的值才算对。',
+    exact: '本题只有最接近的值才算对。',
   },
   tooHigh: '偏大了。',
   tooLow: '偏小了。',
