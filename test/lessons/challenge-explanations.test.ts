@@ -263,7 +263,7 @@ const CLAIMS = {
       expect(oldestAge(run, [story.observer * 12 + focus])).toBe(figures.age)
       expect([story.observer, focus]).toEqual([figures.observer, figures.node])
       expect(figures.messages).toBe(Math.round(messageRate(run)))
-      return [0, run.endTick]
+      return [200, run.endTick]
     },
   },
   thrifty: {

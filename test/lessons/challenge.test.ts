@@ -1,7 +1,7 @@
 /** The idea of each challenge wins, nothing else does, and every loss has a reason that is true of the run. */
 
 import { describe, expect, test } from 'vitest'
-import { faultChoicesFor } from '../../src/app/playground/faults/fault-choices.ts'
+import { faultChoicesFor, linkPartnerOf } from '../../src/app/playground/faults/fault-choices.ts'
 import { defaultFaultDraft, parseFaultDraft } from '../../src/app/playground/faults/fault-draft.ts'
 import { attemptOf, judge } from '../../src/lessons/challenges/judge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
@@ -17,7 +17,7 @@ import { act, attempt, both, delayed, range, skew, split, splitAndHeal } from '.
 
 const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000 }
 /** A move that puts another loss in the place of the challenge's own. */
-const otherLoss = (fields) => ({ ...act('loss', { at: 200, ...fields }), replaces: true })
+const otherLoss = (fields) => ({ ...act('loss', fields), replaces: true })
 const SAFE = { tFailMs: 5000, fanout: 2 }
 
 function choicesFor(round) {
@@ -66,7 +66,6 @@ const IDEAS = {
   reunion: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(14, 36), side()),
   lifeguard: ({ between }) => delayed(between(5, 19), String(between(0, 11))),
   lossy: ({ between }) => ({
-    ...otherLoss({ percent: between(20, 25) }),
     params: { tFailMs: 500 * between(7, 10), fanout: between(2, 4) },
   }),
   thrifty: ({ between }) => ({
@@ -113,7 +112,7 @@ describe.each(CHALLENGES)('the challenge $name', (challenge) => {
         ...{ truths: range(start.nodes).map(() => 'up'), inForce: [] },
         holds: scenarioDeclaration(start, LOCAL_REGISTRY).holds,
       }
-      const link = { kind: 'link', from: node, to: menuDefaults?.cut?.to ?? Number(node === 0) }
+      const link = { kind: 'link', from: node, to: linkPartnerOf(node, context) }
       const actions = [{ kind: 'node', node }, link, { kind: 'cluster' }]
         .flatMap((target) => faultChoicesFor(target, context))
         .filter(({ fault }) => !fault.newcomer && challenge.allows?.(fault) !== false)
@@ -146,7 +145,9 @@ describe.each(CHALLENGES)('the challenge $name', (challenge) => {
       split(0, '0,2,4,6,8'),
       { ...IDEAS[name](choicesFor(0)), protocol: name === 'last' ? 'timestamps' : 'rumour' },
     ]
-    const verdicts = moves.map((move) => attempt(name, move).verdict)
+    // Brute force must not win even with settings that would win without it.
+    const params = name === 'lossy' ? SAFE : {}
+    const verdicts = moves.map((move, i) => attempt(name, i > 0 ? { params, ...move } : move).verdict)
     expect(verdicts).not.toContain('won')
     expect(verdicts.slice(1), 'each attempt is told why').not.toContain('nothing')
   })
@@ -197,12 +198,14 @@ test.each([
   ['lifeguard', 'control', delayed(40)],
   ['lifeguard', 'forbidden', split(0)],
   ['lossy', 'won', { params: SAFE }],
+  ['lossy', 'won', { params: { tFailMs: 3750 } }],
+  ['lossy', 'won', { params: { tFailMs: 4000 } }],
   ['lossy', 'alarm', {}],
-  ['lossy', 'won', { ...otherLoss({ percent: 20, at: 0, forTicks: 1000 }), params: SAFE }],
+  ['lossy', 'won', { ...otherLoss({ percent: 20, at: -200, forTicks: 1000 }), params: SAFE }],
   ['lossy', 'won', { ...otherLoss({ percent: 20, to: '0-11' }), params: SAFE }],
   ['lossy', 'loss', otherLoss({ percent: 20, to: '0-10' })],
   ['lossy', 'alarm', otherLoss({ percent: 20 })],
-  ['lossy', 'unlisted', act('loss', { percent: 100 })],
+  ['lossy', 'unlisted', act('loss', { percent: 100, at: -200 })],
   ['lossy', 'loss', act('heal', { at: 10 })],
   ['lossy', 'loss', otherLoss({ percent: 10 })],
   ['lossy', 'timeout', { params: { tFailMs: 60_000 } }],

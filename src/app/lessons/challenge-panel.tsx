@@ -59,8 +59,9 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const reachedTick = goal?.isReached ? goal.tick : null
   const isWon = reachedTick !== null && withstands === true
   // Before the first action there is no attempt to comment on.
-  const hasPlayed = usePlayer(run, ({ cursorTick }) => cursorTick > 0)
-  const isUnderWay = actions > 0 || (hasPlayed && typeof goal?.tick === 'number')
+  const hasPlayed = usePlayer(run, ({ cursorTick }) => cursorTick > (challenge.startTick ?? 0))
+  const needsNoAction = challenge.sliders !== undefined || typeof goal?.tick === 'number'
+  const isUnderWay = actions > 0 || (hasPlayed && needsNoAction)
   const miss = goal?.miss?.isFinal || isUnderWay ? goal?.miss : undefined
   const isLost = miss?.isFinal === true || (reachedTick !== null && withstands === false)
   const explanation = isWon ? goal?.explanation : undefined

@@ -104,7 +104,7 @@ export const liar: Challenge = {
   startTick: 50,
   roundsPerSecond: 2,
   allows: ({ category }) => category !== 'process',
-  offers: [cut('cut', VICTIM, VICTIM + 1), delay('from', VICTIM, 20), slow(VICTIM, 20)],
+  offers: [cut(VICTIM, VICTIM + 1), delay('from', VICTIM, 20), slow(VICTIM, 20)],
   menuDefaults: { cut: { to: VICTIM + 1 } },
   goal: (attempt) => singledOut(attempt, VICTIM, 3000, (tick) => explainLiar(attempt, tick)),
 }
@@ -182,9 +182,9 @@ export const quarrel: Challenge = {
   ...WRONG_CLOCKS,
   name: 'quarrel',
   roundsPerSecond: 8,
-  // Any drift wins in the end, if it goes on for long enough.
-  offers: [setClock(3, 1000), drift(3, 0)],
-  menuDefaults: { offset: { aheadMs: 1000 }, drift: { ppt: 0 } },
+  // A fast clock wins in the end, and so does a slightly slow one.
+  offers: [setClock(3, 1000), drift(3, -500)],
+  menuDefaults: { offset: { aheadMs: 1000 }, drift: { ppt: -500 } },
   goal(attempt) {
     const [first] = attempt.faults
     if (!first) return null

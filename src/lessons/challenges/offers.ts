@@ -23,8 +23,7 @@ export const slow = (node: number, every: number): Offer =>
     number('every', { unit: 'ticks', default: every, minimum: 1, maximum: 1000 }),
   )
 
-export const cut = (kind: 'cut' | 'one-way', from: number, to: number): Offer =>
-  plain(kind, member('from', from), member('to', to))
+export const cut = (from: number, to: number): Offer => plain('cut', member('from', from), member('to', to))
 
 export const setClock = (node: number, aheadMs: number): Offer =>
   plain(

@@ -25,7 +25,7 @@ const JOIN_MS = 10_000
 const LOSSY_MS = 25_000
 const MIN_LOSS_PERCENT = 20
 const MAX_TIMEOUT_MS = 5000
-const LOSSY_START = { tFailMs: 2500, messagesPerSecond: 4 }
+const LOSSY_START = { tick: 200, tFailMs: 2500, messagesPerSecond: 4 }
 const FANOUT = { name: 'fanout', minimum: 1, maximum: 6, step: 1 }
 
 /** Returns how much a node sent per second on average, up to a tick. */
@@ -87,9 +87,10 @@ export const lossy: Challenge = {
     nodes: 12,
     seed: 7,
     params: { tFailMs: LOSSY_START.tFailMs },
-    actions: [{ at: 0, kind: 'loss', percent: MIN_LOSS_PERCENT }],
+    actions: [{ at: LOSSY_START.tick, kind: 'loss', percent: MIN_LOSS_PERCENT }],
   },
   viewState: { view: 'graph' },
+  startTick: LOSSY_START.tick,
   roundsPerSecond: 8,
   sliders: [{ name: 'tFailMs', minimum: 500, maximum: MAX_TIMEOUT_MS, step: 250 }, FANOUT],
   allows: ({ kind }) => kind === 'loss',

@@ -18,7 +18,7 @@ const offers: ByName<string> = {
 const notes: ByName<string> = {
   offset: 'A negative value sets it back.',
   drift: 'A negative value makes it slow.',
-  slow: 'The node runs only once in that many ticks. A round has 10 ticks.',
+  slow: 'Slowed down 10×, the node runs only on every 10th tick. A round has 10 ticks.',
 }
 
 const sliders: ByName<string> = { roundMs: 'Round', fanout: 'Fanout' }

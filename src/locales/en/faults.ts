@@ -65,7 +65,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   slow: {
     name: 'Slow down',
-    does: 'The node gets to run only once in that many ticks.',
+    does: 'Slowed down 10×, a node gets to run only on every 10th tick.',
     expect:
       'Its replies come late. If it waits longer than a round, so do its own messages. That can cause false positives on both sides.',
     of: ({ node, every }, { number }) =>

@@ -22,7 +22,7 @@ export const zhChallengeCard: typeof enChallengeCard = {
   notes: {
     offset: '负数表示拨慢。',
     drift: '负数表示走得慢。',
-    slow: '节点每隔这么多个 tick 才运行一次。每轮有 10 个 tick。',
+    slow: '降速至 1/10 时，节点每 10 个 tick 才运行一次。每轮有 10 个 tick。',
   },
   sliders: { roundMs: '每轮时长', fanout: '扇出' },
   bytes: '每个节点每秒发送的字节数',

@@ -62,7 +62,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   slow: {
     name: '降速',
-    does: '节点每隔这么多个 tick 才运行一次。',
+    does: '降速至 1/10 时，节点每 10 个 tick 才运行一次。',
     expect: '它的应答会变晚。间隔超过一轮时，它主动发出的消息也会变晚。双方都可能误报。',
     of: ({ node, every }, { number }) =>
       every === 1

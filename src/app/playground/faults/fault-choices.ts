@@ -172,3 +172,9 @@ export function faultContextOf(run: Run): FaultContext {
     names: run.protocol.names?.(scenario.params) === true,
   }
 }
+
+/** Returns the other end of the link that the menu first offers for a node. */
+export function linkPartnerOf(node: number, { defaults, nodes }: FaultContext): number {
+  const partner = Number(defaults?.cut?.to ?? 0)
+  return node === partner ? (node + 1) % nodes : partner
+}

@@ -12,7 +12,7 @@ import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
 import { Choices } from '../../../ui/controls/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
-import { type FaultContext, type InjectionTarget, nodeToBreak } from './fault-choices.ts'
+import { type FaultContext, type InjectionTarget, linkPartnerOf, nodeToBreak } from './fault-choices.ts'
 import { MAX_LISTED } from './fault-field.tsx'
 
 interface Props extends RunProps {
@@ -40,10 +40,8 @@ export function TargetPicker({ run: handle, context, target, choose }: Props) {
   const chooseKind = (next: InjectionTarget['kind']): void => {
     const node = nodeToBreak(run)
     const [first] = hasMessages ? messagesInFlight(run) : []
-    const partner = Number(context.defaults?.cut?.to ?? 0)
     if (next === 'node') choose({ kind: 'node', node })
-    else if (next === 'link')
-      choose({ kind: 'link', from: node, to: node === partner ? (node + 1) % context.nodes : partner })
+    else if (next === 'link') choose({ kind: 'link', from: node, to: linkPartnerOf(node, context) })
     else if (next === 'cluster') choose({ kind: 'cluster' })
     else choose(first ? messageOf(first) : { kind: 'message', from: -1, seq: -1, to: -1 })
   }
