@@ -70,7 +70,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   element: ['session', 'app'],
   locales: ['sim/core'],
   // The building blocks of pictures and of the UI, which do not depend on a run.
-  'ui/draw': ['locales', 'react', 'react-dom', '@fontsource-variable'],
+  'ui/draw': ['locales', '@fontsource-variable'],
   ui: ['locales', 'react', '@floating-ui'],
   'ui/chart': ['ui/draw', 'ui', 'locales', 'react', 'd3'],
   // The read model, with the presenters. It chooses between its adapters, which do not know of each other.

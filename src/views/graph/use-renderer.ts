@@ -1,9 +1,9 @@
 /** Creates the graph's renderer, paints it on each frame, and positions each node's button over its node. */
 import { type RefObject, useEffect, useRef } from 'react'
 import { peek, type SessionHandle } from '../../session/session.ts'
-import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
 import { REDUCED_MOTION, useMedia } from '../../ui/hooks/use-media.ts'
 import { requestPaint, usePainter } from '../../ui/painters.ts'
+import { pixelRatio, useCanvasHost } from '../canvas/use-canvas-host.ts'
 import { usePictureSource } from '../canvas/use-picture-source.ts'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
 import { createGraphRenderer, type GraphRenderer, type PageContext } from './renderer.ts'

@@ -4,7 +4,7 @@ import { paintScene } from '../../ui/draw/canvas.ts'
 import type { Box } from '../../ui/draw/geometry.ts'
 import type { Palette } from '../../ui/draw/palette.ts'
 import { filledRect, type Label, type Scene, type Shape } from '../../ui/draw/shape.ts'
-import { clearedContext, type Surface } from '../../ui/draw/use-surface.ts'
+import { clearedContext, type Surface } from '../canvas/use-surface.ts'
 import { beliefOfStyle, inkOfStyle, isInked, isTinyCell, opacityOfStyle, styleShapes } from './cell-style.ts'
 import { boxOf, cellsIn, type Grid, type MatrixLayout } from './geometry.ts'
 

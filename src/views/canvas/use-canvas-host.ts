@@ -1,8 +1,8 @@
 /** Keeps a canvas renderer in step with its container's size, the device pixel ratio and the theme. */
 import { type RefObject, useEffect } from 'react'
-import { createSizeObserver } from '../size-observer.ts'
-import type { Size } from './geometry.ts'
-import { TYPEFACE_LOADED } from './typeface.ts'
+import type { Size } from '../../ui/draw/geometry.ts'
+import { TYPEFACE_LOADED } from '../../ui/draw/typeface.ts'
+import { createSizeObserver } from '../../ui/size-observer.ts'
 
 /** The notifications that a canvas renderer receives. */
 export interface CanvasRenderer {

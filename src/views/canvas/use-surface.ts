@@ -1,9 +1,9 @@
 /** A canvas's size and theme as React state. */
 import { type RefObject, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { clearCanvas } from './canvas.ts'
-import type { Size } from './geometry.ts'
-import { type Palette, readPalette } from './palette.ts'
+import { clearCanvas } from '../../ui/draw/canvas.ts'
+import type { Size } from '../../ui/draw/geometry.ts'
+import { type Palette, readPalette } from '../../ui/draw/palette.ts'
 import { type CanvasRenderer, useCanvasHost } from './use-canvas-host.ts'
 
 export interface Surface extends Size {
