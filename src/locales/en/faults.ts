@@ -65,7 +65,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   slow: {
     name: 'Slow down',
-    does: 'Slowed down 10×, a node gets to run only on every 10th tick.',
+    does: 'The node gets to run that many times less often. Its clock keeps time.',
     expect:
       'Its replies come late. If it waits longer than a round, so do its own messages. That can cause false positives on both sides.',
     of: ({ node, every }, { number }) =>
@@ -274,7 +274,7 @@ export const enFaultFields: ByName<ParameterText> = {
     label: 'Keep state',
     hint: 'It starts with the member list or the data that it had when it ended.',
   },
-  every: { label: 'Slowdown', hint: 'It runs once in this many ticks.' },
+  every: { label: 'Slowdown', hint: 'How many times less often it gets to run.' },
   through: { label: 'Through', hint: 'The member it contacts first.' },
   by: { label: 'At', hint: 'The member at which the command is given.' },
   other: { label: 'Same as', hint: 'The node whose name or address it has.' },

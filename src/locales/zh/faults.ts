@@ -62,7 +62,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   slow: {
     name: '降速',
-    does: '降速至 1/10 时，节点每 10 个 tick 才运行一次。',
+    does: '节点得到运行的机会降为几分之一，但时钟照常走。',
     expect: '它的应答会变晚。间隔超过一轮时，它主动发出的消息也会变晚。双方都可能误报。',
     of: ({ node, every }, { number }) =>
       every === 1
@@ -256,7 +256,7 @@ export const zhFaultFields: ByName<ParameterText> = {
   node: { label: '节点', hint: '受影响的节点。' },
   forTicks: { label: '持续时间', hint: '0 表示直到在“制造故障”中手动结束。' },
   memory: { label: '保留状态', hint: '使用结束时的成员列表或数据启动。' },
-  every: { label: '降速倍数', hint: '每隔这么多个 tick 运行一次。' },
+  every: { label: '降速倍数', hint: '运行的机会降为原来的几分之一。' },
   through: { label: '经由', hint: '新节点最先联系的成员。' },
   by: { label: '执行节点', hint: '在哪个成员上执行该命令。' },
   other: { label: '冲突对象', hint: '它使用哪个节点的名称或地址。' },
