@@ -70,7 +70,7 @@ export function App({ run }: RunProps) {
   const lesson = useStore(page.route, (state) => state.lesson)
   const navigations = useStore(page.route, (state) => state.navigations)
   const mode = useStore(page.route, modeOf)
-  const { step, phase, isPreparing, hasFirstScreen } = useStore(page.layout)
+  const { step, phase, isPreparing, hasFirstScreen, isLessonFrame } = useStore(page.layout)
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const { replay, simulation } = useShown(run)
   const protocol = useRun(run, () => run.simulation?.protocol)
@@ -116,6 +116,7 @@ export function App({ run }: RunProps) {
       data-editing={(editorLine !== null && !Content) || undefined}
       data-breaking={dialogs.faults !== undefined || undefined}
       data-preparing={isPreparing || undefined}
+      data-lesson-frame={isLessonFrame || undefined}
     >
       <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
         {Content ? t.skipToContent : t.skip}

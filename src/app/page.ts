@@ -42,6 +42,8 @@ interface Layout {
   readonly hasFirstScreen: boolean
   /** Whether the page was embedded without a run or a lesson to show. */
   readonly linksToFullPage?: boolean
+  /** Whether the page was embedded to show a lesson. There would be no way back from closing that. */
+  readonly isLessonFrame?: boolean
   readonly step?: LayoutStep
   readonly phase?: QuestionPhase
   readonly isPreparing?: boolean

@@ -76,7 +76,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const language = await openPageLanguage(preferences, run.viewState)
   const page = createPage({ run, route, preferences, language })
   if (isOpening) page.opening.offer()
-  page.layout.set({ linksToFullPage })
+  page.layout.set({ linksToFullPage, isLessonFrame: isEmbedded && route.get().lesson !== null })
   // A visitor who follows a link came for that run and gets no guide.
   page.guide.set(snapshot?.guide ?? { isOpen: !isRunFragment(fragment) })
   window.playground = createApi(page)

@@ -101,6 +101,8 @@ test('once the reader uses a lesson, it has the clicker until Escape', async ({ 
   const frame = await openNotes(page, EMBEDDINGS.frame(baseURL, '?embed=1&lesson=cost'))
   await page.locator('iframe').scrollIntoViewIfNeeded()
   await frame.locator('.lesson-place h2').click()
+  // Nothing would lead back to the lesson.
+  await expect(frame.locator('.lesson-head > button')).toBeHidden()
   await page.keyboard.press('PageDown')
   await expect(frame.locator('.page')).toHaveAttribute('data-phase', 'run')
   await expect(frame.locator('.lesson-place')).toBeFocused()
