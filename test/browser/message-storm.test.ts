@@ -129,6 +129,8 @@ test('the notes run the original’s rule, which can then be stepped and edited'
   await showView(page, 'code')
   await page.getByRole('button', { name: 'The original' }).click()
   await page.getByRole('button', { name: 'Run the original’s rule' }).click()
+  await expect(page.locator('.storm-chart')).toContainText('The article’s rule')
+  await expect(page.locator('.control-bar select option:checked')).toHaveText(/^Edited: /)
   await expect(page.locator('.storm-chart .point-text').last()).toHaveText(/^\d,\d{3}$/, { timeout: 60_000 })
   await expect.poll(async () => (await call(page, 'state')).playing).toBe(false)
   await expect(page.locator('.notice')).toHaveCount(0)

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import manifest from '../../package.json' with { type: 'json' }
+import { en } from '../../src/locales/en.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
@@ -262,4 +263,21 @@ test('a zoomed graph keeps its middle when the window changes', async ({ page })
   await page.keyboard.press('p')
   await waitForLayout(page)
   expect(await distanceFromMiddle(), 'presented').toBeLessThan(60)
+})
+
+test('presenting from the menu leaves the focus on no button that a clicker could press', async ({
+  page,
+}) => {
+  await openPage(page)
+  await page.locator('.page-menu-button').click()
+  await page.locator('.present-button').click()
+  await waitForLayout(page)
+  await expect(page.locator('main')).toBeFocused()
+})
+
+test('a presentation does not head the whole run’s false positives with one node’s name', async ({
+  page,
+}) => {
+  await openPage(page, linkTo({ scenario: { protocol: 'swim', nodes: 5 }, tick: 100, present: true }))
+  await expect(page.locator('.topic-heading')).toHaveText(en.controls.figures.about.run)
 })

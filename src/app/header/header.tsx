@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useId } from 'react'
 import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
 import { useShown } from '../../model/use-run.ts'
 import { retryDownloads } from '../../session/downloads.ts'
-import type { SessionProps } from '../../session/session.ts'
+import type { SessionHandle, SessionProps } from '../../session/session.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { ignoreSecondClick } from '../../ui/controls/slips.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
@@ -65,7 +65,7 @@ export function Header({ run }: SessionProps) {
       <PageMenu>
         <StartOver />
         {isPlayground && (
-          <button type="button" className="bare present-button" onClick={() => togglePresenting(run)}>
+          <button type="button" className="bare present-button" onClick={() => present(run)}>
             {t.header.present}
             <kbd translate="no">P</kbd>
           </button>
@@ -198,4 +198,10 @@ function PageMenu({ children }: { readonly children: ReactNode }) {
       </Menu>
     </>
   )
+}
+
+/** The button is about to be hidden. The focus would go to the nearest one, Start over, which a clicker's Enter could press. */
+function present(run: SessionHandle): void {
+  togglePresenting(run)
+  document.querySelector('main')?.focus({ preventScroll: true })
 }

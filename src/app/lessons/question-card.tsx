@@ -10,6 +10,7 @@ import { readScenario } from '../../sim/core/scenario.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { WholeWords } from '../../ui/whole-words.tsx'
 import { describeEarlierAnswer } from './answers.ts'
 import type { StoredAnswer } from './course/answered.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
@@ -68,7 +69,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
         </p>
       )}
       <h2 ref={heading} tabIndex={-1} className={isOver ? 'past' : undefined}>
-        {keepUnits(texts.question)}
+        <WholeWords>{keepUnits(texts.question)}</WholeWords>
       </h2>
       {isOver && outcome && texts.happened !== '' && (
         <p className="lesson-happened">{keepUnits(fillFigures(texts.happened, outcome.figures, messages))}</p>

@@ -83,7 +83,9 @@ function headingOf(run: Run, hasChart: boolean, t: Messages): string {
   if (isAboutNetwork(run)) return about.network
   const { detection, showsStanding } = tradeOffOf(run) ?? {}
   const { member } = topicOf(run)
-  const isAboutMember = detection && !showsStanding ? detection.node === member : !hasChart
+  // Without a chart, the member's entries follow. A presentation leaves those out.
+  const hasEntries = !hasChart && !run.viewState.get().present
+  const isAboutMember = detection && !showsStanding ? detection.node === member : hasEntries
   return isAboutMember ? about.member(member) : about.run
 }
 

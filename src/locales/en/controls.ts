@@ -20,6 +20,7 @@ export const enControls = {
   label: 'Main settings',
   protocol: 'Protocol',
   lab: 'Write your own…',
+  edited: (protocol: string): string => `Edited: ${protocol}`,
   sliders,
   /** What a slider affects. It follows the value. */
   scopes: { wholeRun: 'for the whole run', fromNow: 'from now' },

@@ -68,7 +68,7 @@ export const enSettings = ({ number, plural }: Format) => ({
 
 /** By parameter name. */
 export const enParameters: ByName<ParameterText> = {
-  nodes: { label: 'Nodes', hint: 'At most 10,000.' },
+  nodes: { label: 'Nodes', hint: 'At most 10,000. Some settings allow fewer.' },
   loss: { label: 'Loss', hint: 'The percentage of messages lost throughout the run.' },
   seed: { label: 'Random seed', hint: 'The same random seed gives the same run.' },
   roundMs: { label: 'Round', hint: 'How often a node gossips, in the cluster’s time.' },

@@ -7,11 +7,12 @@ export const zhOriginal: typeof enOriginal = {
   rules: (timeout) => [
     '`Gossip` 把节点的成员列表发给一个随机成员。本实现中，每个节点每轮发一次。',
     '`Receive` 保留较新的时间戳（原文没有给出合并规则），再调用 `UpdateMemberList` 把列表发给所有成员。按原文的写法，消息会无限转发。本实现中，节点得知更新后才转发。',
-    `\`selectRandomNode\` 本意是移除超过 5 秒未更新的条目。本实现中，由计时器在 ${timeout}后移除。`,
+    `\`selectRandomNode\` 本意是移除时间戳距今超过 5 秒的条目。本实现中，由计时器在 ${timeout}后移除。`,
     '原文没有说明节点如何找到其他节点。本实现中，每个节点预先知道几个种子节点，即使已把它们移除，也会继续联系。',
   ],
   limit: (nodes) => `转发产生的消息很多，因此最多运行 ${nodes} 个节点。`,
   showCode: '查看本项目实现的代码',
+  stormCause: '原文的规则：每收到一条消息，就向所有成员各发一条。',
   functions: {
     heading: '原文的函数',
     purposes: {
@@ -41,7 +42,7 @@ export const zhOriginal: typeof enOriginal = {
       },
       onAlarm: {
         there: '只有一个 5 秒的超时，在 `selectRandomNode` 中检查。条目要么存活，要么被移除。',
-        here: '条目在 T_fail 后标记为过期，在 T_cleanup 后移除。原文实现令两者相等，所以条目超时即被移除。',
+        here: '条目在 T_fail 后标记为过期，在 T_cleanup 后移除。选择“原文实现”时两者相等，所以条目超时即被移除。',
       },
       onMessage: {
         there: '每次 `Receive` 都调用 `UpdateMemberList`，向所有成员发送列表，消息会无限转发。',
@@ -49,11 +50,11 @@ export const zhOriginal: typeof enOriginal = {
       },
       Gossip: {
         there: '把整个列表发给一个随机成员。',
-        here: '成员个数由 `fanout` 决定，便于比较。',
+        here: '每轮联系几个成员由 `fanout` 决定，便于比较。',
       },
       UpdateMemberList: {
         there: '把列表发给节点知道的每个成员。',
-        here: '因为消息太多，只有广播和转发才使用它。',
+        here: '它产生的消息很多，所以只在传播方式为广播或转发时才调用。',
       },
       Call: {
         there: '建立 RPC 连接的占位函数。应答从未被填写或读取，所以这是推模式。',

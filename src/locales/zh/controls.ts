@@ -6,6 +6,7 @@ export const zhControls: typeof enControls = {
   label: '主要设置',
   protocol: '协议',
   lab: '自己编写…',
+  edited: (protocol) => `已修改：${protocol}`,
   sliders: {
     tFailMs: '超时',
     suspicionMult: '怀疑超时',

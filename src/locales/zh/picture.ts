@@ -78,7 +78,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
     probe: '失败的探测',
     arc: '圆弧：剩余时间',
     charted: '侧栏所示节点',
-    explained: '箭头解释的是它的判断',
+    explained: '箭头说明此节点的判断依据',
     numbers: '对应同一编号的句子',
     verdict: (state) => `判定失效（${state}）`,
     seedRetry: '重试种子节点',

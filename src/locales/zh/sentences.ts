@@ -70,7 +70,7 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
     },
 
     rules: {
-      original: (timeout) => `条目 ${timeout}未更新即被移除（原文的 selectRandomNode）。`,
+      original: (timeout) => `时间戳距今超过 ${timeout}，条目即被移除（原文的 selectRandomNode）。`,
       timestamp: (timeout) => withSpaces`成员最新的时间戳距今超过${timeout}，即判定它失效。`,
       heartbeat: (timeout) => withSpaces`超过${timeout}没有收到新的心跳，即判定该成员失效。`,
       phi: (threshold) => withSpaces`收不到心跳，φ 就升高。超过${threshold}，即判定该成员失效。`,

@@ -62,7 +62,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
 })
 
 export const zhParameters: ByName<ParameterText> = {
-  nodes: { label: '节点数', hint: '最多 10,000 个。' },
+  nodes: { label: '节点数', hint: '最多 10,000 个，某些设置下更少。' },
   loss: { label: '丢包率', hint: '整个运行期间消息丢失的百分比。' },
   seed: { label: '随机种子', hint: '随机种子相同，运行过程就相同。' },
   roundMs: { label: '每轮时长', hint: '节点发起 Gossip 的间隔（集群时间）。' },

@@ -118,7 +118,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       network: (rounds) => `接下来的 ${number(rounds)} 轮里，故障没有带来新的变化。`,
       hint: '要看所有步骤，请取消 ⋯ 中的勾选。',
     },
-    noEvent: (rounds) => `接下来的 ${number(rounds)} 轮里没有要找的事件。再按一次可继续向后查找。`,
+    noEvent: (rounds) => `接下来的 ${number(rounds)} 轮里没有此类事件。再按一次可继续向后查找。`,
     harmless: {
       cut: (a, b) => `链路 ${nodeName(a)}–${nodeName(b)} 已切断。`,
       oneWay: (from, to) => `从 ${nodeName(from)} 到 ${nodeName(to)} 的方向已切断。`,
@@ -152,7 +152,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       onward: (nodes) => `列表有更新，所以 ${names(nodes)} 调用 UpdateMemberList。`,
       either: 'Gossip 或 UpdateMemberList',
       round: '节点每轮调用 Gossip，得知更新时调用 UpdateMemberList。',
-      removal: '原文把移除交给 selectRandomNode。',
+      removal: '原文中由 selectRandomNode 负责移除。',
     },
     stillCalled: {
       seed: (member) => `这是在重试种子节点：${nodeName(member)} 虽已被判定失效，但也许还会恢复。`,

@@ -1,12 +1,15 @@
 /** The chart beside the graph of a message storm: each round's messages, and those of gossip. */
 import './storm-chart.css'
+import { ORIGINAL_TEXTS } from '../../locales/original.ts'
 import { describeStorm, stormRounds } from '../../model/storm.ts'
 import { useLive } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
+import { ALWAYS_RELAY } from '../../sim/script/listings/always-relay.ts'
 import { Chart, ChartFillsContext } from '../../ui/chart/chart.tsx'
 import { fontScale } from '../../ui/draw/text-width.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { WholeWords } from '../../ui/whole-words.tsx'
 
 /** More bars would leave no room for their counts. */
 const ROUNDS = 4
@@ -27,6 +30,11 @@ export function StormChart({ run: handle }: RunProps) {
   return (
     <section className="storm-chart" data-hold ref={ref}>
       <h2>{storm.heading}</h2>
+      {run.store.get().scenario.code?.text === ALWAYS_RELAY && (
+        <p className="note">
+          <WholeWords>{ORIGINAL_TEXTS[t.language].stormCause}</WholeWords>
+        </p>
+      )}
       <ChartFillsContext value={true}>
         <Chart
           width={width}

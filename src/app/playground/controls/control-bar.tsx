@@ -105,7 +105,9 @@ function ProtocolSelect({ run }: RunProps) {
   const labelOf = (protocol: string): string => {
     if (protocol === CUSTOM_PROTOCOL && protocol !== scenario.protocol) return t.controls.lab
     const name = protocolName(t.protocolNames, protocol)
-    return protocol === scenario.protocol && system !== null && system !== name ? `${system}, ${name}` : name
+    if (protocol !== scenario.protocol) return name
+    if (scenario.code && protocol !== CUSTOM_PROTOCOL) return t.controls.edited(name)
+    return system !== null && system !== name ? `${system}, ${name}` : name
   }
   const choose = (protocol: string): void => {
     if (protocol === CUSTOM_PROTOCOL) {
