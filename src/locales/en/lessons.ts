@@ -174,7 +174,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   finished: 'You have finished this lesson.',
   learnt: 'What you have learnt',
   nextLesson: 'Next lesson',
-  toYourRun: 'Back to your run',
+  toYourRun: 'Go to the playground',
   hands: 'Raise your hands: who expects what?',
   away: 'This is not the lesson’s run. Look around as long as you like.',
   comeBack: 'Back to the lesson',
@@ -187,7 +187,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   youSaid: (answer: string): string => `You said ${answer}.`,
   verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
   marking: {
-    estimate: 'An estimate may be off by a fifth, or by one step.',
+    estimate: 'An estimate counts if it is within 20% of the answer, or one slider step.',
     exact: 'In this question, only the nearest value counts.',
   },
   tooHigh: 'It is too high.',

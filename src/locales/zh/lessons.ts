@@ -168,7 +168,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   finished: '你已完成本课。',
   learnt: '本课小结',
   nextLesson: '下一课',
-  toYourRun: '回到你的运行',
+  toYourRun: '前往演练场',
   hands: '请举手表决。',
   away: '这不是本课的运行。你可以随意看看。',
   comeBack: '回到本课',
@@ -181,7 +181,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   youSaid: (answer) => `你的预测：${answer}。`,
   verdicts: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
   marking: {
-    estimate: '估计值允许偏差五分之一，或滑块的一格。',
+    estimate: '估计值与答案相差不超过 20% 或滑块的一格，就算对。',
     exact: '本题只有最接近的值才算对。',
   },
   tooHigh: '偏大了。',
