@@ -77,7 +77,9 @@ export interface Goal {
 export interface Explanation {
   /** Keys of `why` in the challenge's text: the sentences that are true of this run, in order. */
   readonly reasons: readonly string[]
-  /** For the placeholders in those sentences, and in the text's `price`. */
+  /** Keys of `price` in the challenge's text: what this solution costs. */
+  readonly prices?: readonly string[]
+  /** For the placeholders in those sentences. */
   readonly figures: Figures
   /** The picture that shows what they name. */
   readonly evidence: Evidence

@@ -106,8 +106,8 @@ export interface ChallengeText {
   readonly solution: string
   /** The sentences from which a winning run's explanation is chosen. May have placeholders for its figures. */
   readonly why: ByName<string>
-  /** What the solution costs. */
-  readonly price?: string
+  /** Likewise, the sentences about what a solution costs. */
+  readonly price?: ByName<string>
   /** What has happened, by the condition that the run does not meet. It never gives the next move. */
   readonly misses: ByName<string>
   /** Shown when the fault also defeats the protocol that should withstand it. */

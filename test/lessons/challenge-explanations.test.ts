@@ -90,12 +90,10 @@ function sidesOf(run) {
 }
 
 /** The greatest age that a timestamp of a survivor had at the end of any tick. */
-function oldestAge(run, pairs = null): number {
+function oldestAge(run): number {
   const { nodes } = run.scenario
   const up = [...run.frame(run.endTick).up]
-  const watched = (pairs ?? range(nodes * nodes)).filter(
-    (pair) => up[pair % nodes] && up[Math.floor(pair / nodes)],
-  )
+  const watched = range(nodes * nodes).filter((pair) => up[pair % nodes] && up[Math.floor(pair / nodes)])
   let oldest = 0
   for (const tick of range(run.endTick)) {
     const { stamps, beliefs } = run.frame(tick)
@@ -107,9 +105,14 @@ function oldestAge(run, pairs = null): number {
 
 const messageRate = (run) => (1000 * run.messages.length) / run.scenario.nodes / run.ms(run.endTick)
 
-function expectOldest(run, { age, timeout }): void {
+/** The picture is of the pair that is named, and includes the moment of that age. */
+function expectOldest(run, { observer, node, age, timeout }, { focus, story }): void {
   expect([age, timeout]).toEqual([oldestAge(run), run.scenario.params.tFailMs])
   expect(age).toBeLessThanOrEqual(timeout)
+  expect([story.observer, focus]).toEqual([observer, node])
+  const [from, to] = story.rangeMs
+  const shown = range(run.endTick).filter((tick) => run.ms(tick) >= from && run.ms(tick) <= to)
+  expect(shown.map((tick) => run.ms(tick) - run.stamp(observer, node, tick))).toContain(age)
 }
 
 /** By challenge and sentence: what it claims. A claim returns the ticks that it names, which the picture must reach. */
@@ -120,7 +123,8 @@ const CLAIMS = {
       expect([verdict.belief, run.ms(verdict.tick) - run.ms(heard.tick)]).toEqual([DEAD, silence])
       return [heard.tick, verdict.tick]
     },
-    lost(run) {
+    lost(run, _figures, { story }) {
+      expect(story.lanes, 'only chosen lanes show the losses').toEqual(range(12))
       expect(silenceOf(run).read).toEqual([])
       expect(silenceOf(run).beats.some(({ lost }) => lost)).toBe(true)
     },
@@ -189,7 +193,11 @@ const CLAIMS = {
     unshared(run, { observer, believer, node }) {
       expect(run.stamp(believer, node)).toBeGreaterThan(run.stamp(observer, node))
     },
-    rows: (_run, { node }, evidence) => expect(evidence).toMatchObject({ view: 'matrix', focus: node }),
+    rows(_run, { node }, evidence) {
+      expect(evidence).toMatchObject({ view: 'matrix', focus: node })
+      // By then the observer has removed the member, so the matrix has no two timestamps to compare.
+      expect(Object.values(CHALLENGE_TEXTS.en.quarrel.why).join(' ')).not.toMatch(/(same|newer) timestamp/)
+    },
   },
   undead: {
     queued: (run, figures) => expectQueued(run, revivalOf(run, figures), figures),
@@ -254,14 +262,13 @@ const CLAIMS = {
         suspicionMaxMult: 6,
       })
     },
+    later: (run, _figures, { tick }) => expect(tick).toBeGreaterThan(run.endTick),
   },
   lossy: {
     longer: (run) => expect(run.scenario.params.tFailMs).toBeGreaterThan(2500),
     more: (run) => expect(messageRate(run)).toBeGreaterThan(4.4),
-    oldest(run, figures, { focus, story }) {
-      expectOldest(run, figures)
-      expect(oldestAge(run, [story.observer * 12 + focus])).toBe(figures.age)
-      expect([story.observer, focus]).toEqual([figures.observer, figures.node])
+    oldest(run, figures, evidence) {
+      expectOldest(run, figures, evidence)
       expect(figures.messages).toBe(Math.round(messageRate(run)))
       return [200, run.endTick]
     },
@@ -271,7 +278,6 @@ const CLAIMS = {
       expect(Math.abs(messages - messageRate(run))).toBeLessThan(0.06)
       const last = run.changes.findLast(({ member, belief }) => member === 5 && belief === STALE)
       expect(detection).toBe(run.ms(last.tick) - run.ms(400))
-      return [400, last.tick]
     },
     oldest: expectOldest,
   },
@@ -329,9 +335,9 @@ const WINS = {
     ['gossiped refuted', split(8)],
   ],
   lifeguard: [
-    ['unrefuted accuser longer', delayed(5)],
-    ['unrefuted accuser longer', delayed(15, '8')],
-    ['unrefuted accuser longer', latency('from', 3, 200)],
+    ['unrefuted accuser longer later', delayed(5)],
+    ['unrefuted accuser longer later', delayed(15, '8')],
+    ['unrefuted accuser longer later', latency('from', 3, 200)],
     ['unrefuted accuser longer', delayed(1, '')],
   ],
   lossy: [
@@ -354,6 +360,8 @@ describe.each(CHALLENGES)('the explanation of $name', ({ name }) => {
       expect(verdict).toBe('won')
       const { explanation } = goal
       expect(explanation.reasons.join(' ')).toBe(reasons)
+      if (name === 'lossy')
+        expect([...explanation.prices, 'oldest'].join(' '), 'only what rose is a price').toBe(reasons)
       const { evidence } = explanation
       const figures = Object.fromEntries(
         Object.entries(explanation.figures).map(([key, { value }]) => [key, value]),
@@ -370,7 +378,7 @@ describe.each(CHALLENGES)('the explanation of $name', ({ name }) => {
         const { why, price } = CHALLENGE_TEXTS[t.language][name]
         for (const sentence of [
           ...explanation.reasons.map((reason) => why[reason]),
-          ...(price ? [price] : []),
+          ...(explanation.prices ?? []).map((key) => price[key]),
         ])
           expect(fillFigures(sentence, explanation.figures, t)).toMatch(/^[^{}]+$/)
       }

@@ -6,7 +6,7 @@ import { fillFigures } from '../../src/lessons/lesson-text.ts'
 import { CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'
-import { isFailed, LIVE } from '../../src/sim/core/members/belief.ts'
+import { isFailed, LIVE, UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
@@ -39,7 +39,10 @@ export function attempt(name, { actions = [], params = {}, replaces = false, ...
     for (const chunk of engine.run(round * ticksPerRound)) played.trace.append(chunk)
     goal = goalAt()
   }
-  for (const miss of [goal?.miss, goalAt(tick + 1)?.miss]) if (miss) expectTrue(name, miss, played)
+  for (const now of [played.trace.rounds * ticksPerRound, tick + 1]) {
+    const miss = goalAt(now)?.miss
+    if (miss) expectTrue(name, { ...miss, tick: miss.tick ?? now }, played)
+  }
   const endTick = goal?.isReached ? goal.tick : goal?.miss?.tick
   if (endTick) expect(goalAt(endTick), 'the verdict needs nothing that comes later').toEqual(goal)
   let verdict = goal?.isReached ? 'won' : (goal?.miss?.condition ?? 'nothing')
@@ -59,6 +62,7 @@ const STATED_BELIEFS = {
   merged: (belief) => belief === LIVE,
   late: (belief) => belief !== LIVE,
   unlisted: (belief) => belief !== LIVE,
+  premature: (belief) => belief === UNKNOWN,
 }
 
 function expectTrue(name, { condition, tick, figures }, { trace }) {

@@ -1,10 +1,12 @@
 /** The idea of each challenge wins, nothing else does, and every loss has a reason that is true of the run. */
 
 import { describe, expect, test } from 'vitest'
+import { restartScenario } from '../../src/app/lessons/challenge-restart.ts'
 import { faultChoicesFor, linkPartnerOf } from '../../src/app/playground/faults/fault-choices.ts'
 import { defaultFaultDraft, parseFaultDraft } from '../../src/app/playground/faults/fault-draft.ts'
 import { attemptOf, judge } from '../../src/lessons/challenges/judge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
+import { memberOf, viewOfMiss } from '../../src/lessons/challenges/views.ts'
 import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { createRng, pickSome } from '../../src/sim/core/math/rng.ts'
 import { LIVE } from '../../src/sim/core/members/belief.ts'
@@ -19,6 +21,9 @@ const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000 }
 /** A move that puts another loss in the place of the challenge's own. */
 const otherLoss = (fields) => ({ ...act('loss', fields), replaces: true })
 const SAFE = { tFailMs: 5000, fanout: 2 }
+
+const startingAction = (offer) =>
+  offer.action(Object.fromEntries(offer.fields.map((field) => [field.name, field.default])))
 
 function choicesFor(round) {
   const rng = createRng(1, 0, round, 'move')
@@ -85,6 +90,33 @@ describe.each(CHALLENGES)('the challenge $name', (challenge) => {
     expect(attempt(name, {}).verdict).not.toBe('won')
   })
 
+  test('says nothing of an action before the cursor has passed it', () => {
+    const actions = [...offers.map(startingAction), { kind: 'kill', node: 1 }]
+    const tick = (startTick ?? 0) + start.params.ticksPerRound
+    for (const action of actions) {
+      const acted = scenarioOf({
+        ...scenario,
+        actions: [...start.actions, { ...action, at: tick }].sort((a, b) => a.at - b.at),
+      })
+      const played = {
+        scenario: acted,
+        trace: traceOf(acted, play(acted, tick / start.params.ticksPerRound + 1)),
+      }
+      const missAt = (now) => judge(challenge, start, attemptOf(played, LOCAL_REGISTRY.faults, now))?.miss
+      expect([missAt(0), missAt(tick)], action.kind).toEqual([undefined, undefined])
+      expect(missAt(tick + 1), action.kind).toBeDefined()
+    }
+  })
+
+  test('starts again without the student’s actions, and with its sliders where they were', () => {
+    const moved = Object.fromEntries(sliders.map(({ name, maximum }) => [name, maximum]))
+    const params = { ...scenario.params, ...moved }
+    const tried = scenarioOf({ ...scenario, params, seed: 1, actions: [{ at: 1, kind: 'kill', node: 1 }] })
+    expect(scenarioOf(restartScenario(challenge, tried, LOCAL_REGISTRY))).toEqual(
+      scenarioOf({ ...scenario, params }),
+    )
+  })
+
   test('has controls on its card, each with a label', () => {
     expect(offers.length + sliders.length).toBeGreaterThan(0)
     for (const offer of offers) expect(CHALLENGE_CARD.en.offers).toHaveProperty(offer.name)
@@ -97,10 +129,7 @@ describe.each(CHALLENGES)('the challenge $name', (challenge) => {
 
   for (const offer of offers)
     test(`is lost by "${offer.name}" with its starting values`, () => {
-      const action = offer.action(
-        Object.fromEntries(offer.fields.map((field) => [field.name, field.default])),
-      )
-      const { verdict } = attempt(name, { actions: [action] })
+      const { verdict } = attempt(name, { actions: [startingAction(offer)] })
       expect(['won', 'waiting', 'forbidden', 'nothing']).not.toContain(verdict)
     })
 
@@ -163,7 +192,8 @@ test.each([
   ['liar', 'others', act('cut', { from: 0, to: 4 })],
   ['liar', 'forbidden', act('freeze', { node: 5, forTicks: 100 })],
   ['liar', 'won', act('cut', { from: 0, to: 5, at: -50 })],
-  ['liar', 'premature', act('cut', { from: 1, to: 5, at: -50 })],
+  ['liar', 'believed', act('cut', { from: 1, to: 5, at: -50 })],
+  ['buried', 'premature', act('offset', { node: 3, aheadMs: -10_000, at: -200 })],
   ['buried', 'won', skew(-6000)],
   ['buried', 'won', act('drift', { node: 3, ppt: -200 })],
   ['buried', 'ahead', skew(6000)],
@@ -224,6 +254,22 @@ test('a fault after the goal does not undo it', () => {
   const actions = [...scenario.actions, { at: goal.tick, kind: 'kill', node: 1 }]
   const later = attemptOf({ scenario: { ...scenario, actions }, trace }, LOCAL_REGISTRY.faults)
   expect(judge(buried, scenario, later)).toEqual(goal)
+})
+
+test('the moment of a false positive shows the observer’s entry for the member', () => {
+  const { miss } = attempt('lossy', {}).goal
+  const { observer, node } = miss.figures
+  expect(viewOfMiss(miss)).toEqual({ selected: observer.value, focus: node.value, topic: 'member' })
+})
+
+test('the page stays on the dead member when another node is paused', () => {
+  const undead = CHALLENGES.find(({ name }) => name === 'undead')
+  const actions = [
+    { at: 40, kind: 'kill', node: 5 },
+    { at: 41, kind: 'freeze', node: 1 },
+  ]
+  expect(memberOf(undead, scenarioOf(undead.scenario))).toBeNull()
+  expect(memberOf(undead, scenarioOf({ ...undead.scenario, actions }))).toBe(5)
 })
 
 test('progress is that of the cursor, although the trace goes on', () => {

@@ -17,14 +17,14 @@ import { type DraftValue, parseDraftNumber } from '../playground/settings/settin
 
 interface Props extends RunProps {
   readonly offers: readonly Offer[]
-  /** Whether another action can be part of this attempt. The fields can always be set for the next one. */
-  readonly canAct: boolean
+  /** Whether the attempt has had the one action that it may have. The fields can always be set for the next one. */
+  readonly isUsedUp: boolean
   readonly isLost: boolean
   /** Hides it, and keeps what the student has entered. */
   readonly hidden: boolean
 }
 
-export function ChallengeActions({ run, offers, canAct, isLost, hidden }: Props) {
+export function ChallengeActions({ run, offers, isUsedUp, isLost, hidden }: Props) {
   const t = useMessages()
   const card = CHALLENGE_CARD[t.language]
   const { nodes, params } = useRun(run, (state) => state.scenario)
@@ -40,6 +40,8 @@ export function ChallengeActions({ run, offers, canAct, isLost, hidden }: Props)
   const read = readAction({ ...action, at: 0 }, { faults, nodes, maxNodes: maximumNodes })
   // The fields offer only existing nodes, so an error concerns the last one: a value, or a link's other end.
   const error = read.ok ? null : read.error
+  const canAct = !isLost && !isUsedUp
+  const howToGoOn = isUsedUp ? card.usedUp : card.howToAct
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     if (canAct && read.ok) void run.inject(action)
@@ -81,7 +83,7 @@ export function ChallengeActions({ run, offers, canAct, isLost, hidden }: Props)
         <Icon name="bolt" />
         {read.ok ? actionLabel(t.faultMessages, read.value, params) : lookUpLabel(card.offers, offer.name)}
       </button>
-      <p className="note">{isLost ? card.howToRetry : card.howToAct}</p>
+      <p className="note">{isLost ? card.howToRetry : howToGoOn}</p>
       {!isLost && <Remedies run={run} />}
     </form>
   )

@@ -3,11 +3,12 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 import type { Challenge, Explanation, Miss } from '../../lessons/challenge.ts'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
+import { memberOf, viewOfMiss } from '../../lessons/challenges/views.ts'
 import { fillFigures, keepUnits } from '../../lessons/lesson-text.ts'
 import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../locales/challenges.ts'
 import type { ChallengeText } from '../../locales/types.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { usePlayer, useRun, useViewState } from '../../model/use-run.ts'
+import { usePlayer, useRun } from '../../model/use-run.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
@@ -16,6 +17,7 @@ import { usePage } from '../page.ts'
 import { createMenuDefaults } from '../playground/faults/menu-defaults.ts'
 import { useShellPreparing } from '../shell-mode.ts'
 import { ChallengeActions } from './challenge-actions.tsx'
+import { restartScenario } from './challenge-restart.ts'
 import { BudgetMeter, ChallengeSliders } from './challenge-settings.tsx'
 import { bringIntoView } from './in-sight.tsx'
 import { applyEvidence } from './lesson-evidence.ts'
@@ -44,7 +46,6 @@ interface OpenProps extends Omit<LessonPanelProps, 'name'> {
 function OpenChallenge({ run, challenge }: OpenProps) {
   const page = usePage()
   const messages = useMessages()
-  const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const { lessons, language } = messages
   const { challenges: t } = lessons
   const { space } = messages.steps
@@ -96,12 +97,16 @@ function OpenChallenge({ run, challenge }: OpenProps) {
     return t.won(roundOf(reachedTick, runTimeBase(run)), actions)
   }
   const unwonClass = isLost ? 'lesson-away' : 'note'
+  const restart = (): void => {
+    const scenario = restartScenario(challenge, run.store.get().wantedScenario, run.registry)
+    void restartChallenge(run, challenge, scenario)
+  }
   const again = (
     <button
       type="button"
-      // A slider runs the attempt again by itself, and starting again would reset it.
+      // A slider runs the attempt again by itself.
       className={isLost && !challenge.sliders ? 'lesson-again prime' : 'lesson-again'}
-      onClick={() => void restartChallenge(run, challenge)}
+      onClick={restart}
     >
       {t.again}
     </button>
@@ -109,20 +114,20 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   return (
     <section className="lesson challenge" aria-label={title}>
       <LessonHeader title={t.one} leave={t.leave} close={() => page.route.navigate({})} />
-      <div className="lesson-place" data-node-actions={hasSelection} ref={place}>
+      <div className="lesson-place" ref={place}>
         <h2>{title}</h2>
         <p>{text?.goal}</p>
         {isLoaded && challenge.offers && (
           <ChallengeActions
             run={run}
             offers={challenge.offers}
-            canAct={!isLost && !(challenge.takesOneFault && actions > 0)}
+            isUsedUp={challenge.takesOneFault === true && actions > 0}
             isLost={isLost}
             hidden={isWon}
           />
         )}
         {isLoaded && challenge.sliders && (
-          <ChallengeSliders run={run} ranges={challenge.sliders} isWon={isWon} />
+          <ChallengeSliders run={run} ranges={challenge.sliders} isWon={isWon} isLost={isLost} />
         )}
         {challenge.budget && <BudgetMeter spent={spent ?? 0} limit={challenge.budget.limit} />}
         <p role="status" className={isWon ? 'lesson-happened' : unwonClass}>
@@ -169,28 +174,30 @@ function WhyItWorks({
 }) {
   const messages = useMessages()
   const card = CHALLENGE_CARD[messages.language]
-  const fill = (sentence = ''): string => fillFigures(sentence, explanation.figures, messages)
+  const { reasons, prices = [], figures } = explanation
+  const paragraph = (keys: readonly string[], sentences: ChallengeText['price']): string =>
+    keys.map((key) => fillFigures(sentences?.[key] ?? '', figures, messages)).join(messages.steps.space)
   return (
     <div className="lesson-why">
       <strong>{messages.lessons.challenges.why}</strong>
-      <p>{explanation.reasons.map((reason) => fill(text.why[reason])).join(messages.steps.space)}</p>
-      {text.price && (
+      <p>{paragraph(reasons, text.why)}</p>
+      {prices.length > 0 && (
         <>
           <strong>{card.price}</strong>
-          <p>{fill(text.price)}</p>
+          <p>{paragraph(prices, text.price)}</p>
         </>
       )}
     </div>
   )
 }
 
-/** Jumps to the moment at which a condition failed, and selects the node that it is about. */
-function GoToMiss({ run, miss: { tick, figures } }: { readonly run: RunHandle; readonly miss: Miss }) {
+/** Jumps to the moment at which a condition failed, and turns to the nodes that it is about. */
+function GoToMiss({ run, miss }: { readonly run: RunHandle; readonly miss: Miss }) {
   const { challenges: t } = useMessages().lessons
+  const { tick } = miss
   if (tick === null) return null
   const jump = (): void => {
-    const node = figures.observer ?? figures.node
-    if (node) run.viewState.dispatch({ type: 'select', node: node.value })
+    run.viewState.load(viewOfMiss(miss))
     void run.player.seek(tick)
     // On a phone the graph may have scrolled out of sight.
     scrollTo(0, 0)
@@ -221,12 +228,14 @@ function useGraphInSight(run: RunHandle): void {
   }, [isPlaying])
 }
 
-/** An action, or new settings, would turn the page away from the member or the update that the challenge names. */
-function useTopic(run: RunHandle, { viewState: { focus, followed } }: Challenge, isLoaded: boolean): void {
+/** An action, or new settings, would turn the page away from the member or the update that the attempt is about. */
+function useTopic(run: RunHandle, challenge: Challenge, isLoaded: boolean): void {
   const scenario = useRun(run, (state) => state.scenario)
   useEffect(() => {
     if (!isLoaded) return
+    const { followed } = challenge.viewState
+    const focus = memberOf(challenge, scenario)
     if (followed) run.viewState.load({ followed })
-    else if (focus !== undefined && focus < scenario.nodes) run.viewState.load({ focus, topic: 'member' })
-  }, [run, focus, followed, scenario, isLoaded])
+    else if (focus !== null) run.viewState.load({ focus, topic: 'member' })
+  }, [run, challenge, scenario, isLoaded])
 }

@@ -13,9 +13,10 @@ import { SettingSlider } from '../playground/controls/setting-slider.tsx'
 interface SlidersProps extends RunProps {
   readonly ranges: readonly MainParameter[]
   readonly isWon: boolean
+  readonly isLost: boolean
 }
 
-export function ChallengeSliders({ run, ranges, isWon }: SlidersProps) {
+export function ChallengeSliders({ run, ranges, isWon, isLost }: SlidersProps) {
   const { format, language } = useMessages()
   const { params } = useRun(run, (state) => state.wantedScenario)
   const card = CHALLENGE_CARD[language]
@@ -38,7 +39,7 @@ export function ChallengeSliders({ run, ranges, isWon }: SlidersProps) {
           change={(value, gesture) => change(range.name, value, gesture)}
         />
       ))}
-      {!isWon && <p className="note">{card.howToTune}</p>}
+      {!isWon && <p className="note">{isLost ? card.howToRetune : card.howToTune}</p>}
     </div>
   )
 }

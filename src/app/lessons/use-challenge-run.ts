@@ -3,21 +3,22 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import type { LessonSetup } from '../../lessons/lesson.ts'
 import { replaceView } from '../../session/page-parts.ts'
 import type { RunHandle } from '../../session/session.ts'
+import { visitOf } from '../../session/visits.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
+import { usePage } from '../page.ts'
 
 type Setup = LessonSetup & { readonly startTick?: number }
 
 /** Visits the challenge's run, in a branch called `title`, until unmount. Returns whether it has loaded. */
 export function useChallengeRun(run: RunHandle, challenge: Setup, title: string): boolean {
+  const { route } = usePage()
   const [isLoaded, setLoaded] = useState(false)
   // An effect event, because switching the language must not restart the challenge.
   const currentTitle = useEffectEvent(() => title)
   useEffect(() => {
     const start = readScenario(challenge.scenario, run.registry)
     let isMounted = true
-    const begin = async (): Promise<void> => {
-      await run.visit({ kind: 'lesson' })
-      if (!isMounted) return
+    const load = async (): Promise<void> => {
       // Set the view before loading, so that the nodes start under it, and again afterwards, because loading
       // resets the run-specific view state.
       replaceView(run, challenge.viewState)
@@ -26,6 +27,15 @@ export function useChallengeRun(run: RunHandle, challenge: Setup, title: string)
       // The student may have chosen another view while the nodes started.
       const { view, beside } = run.viewState.get()
       replaceView(run, { ...challenge.viewState, view, beside })
+    }
+    const begin = async (): Promise<void> => {
+      await run.visit({ kind: 'lesson' })
+      if (!isMounted) return
+      // A reload restores the session, and with it the attempt, on a branch other than the student's own.
+      const state = run.store.get()
+      const isRestored = route.get().navigations === 0 && visitOf(state, 'lesson')?.home !== state.branch
+      if (!isRestored) await load()
+      if (!isMounted) return
       run.player.setSpeed(challenge.roundsPerSecond)
       setLoaded(true)
     }
@@ -38,14 +48,15 @@ export function useChallengeRun(run: RunHandle, challenge: Setup, title: string)
       run.viewState.set({ twin: null })
       void run.leave('lesson', start.ok ? [start.value] : [])
     }
-  }, [run, challenge])
+  }, [run, route, challenge])
   return isLoaded
 }
 
-/** Loads the challenge's run afresh, in the view that it opened with. */
+/** Loads a scenario at the challenge's start, in the view that the challenge opened with. */
 export async function restartChallenge(
   run: RunHandle,
-  { scenario, viewState, startTick }: Setup,
+  { viewState, startTick }: Setup,
+  scenario: Setup['scenario'],
 ): Promise<void> {
   run.player.pause()
   replaceView(run, viewState)

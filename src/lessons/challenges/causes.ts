@@ -80,6 +80,7 @@ interface OldestTimestamp {
   readonly observer: number
   readonly member: number
   readonly ageMs: number
+  readonly tick: number
 }
 
 /** Returns the nearest miss of timestamp gossip with true clocks: the oldest timestamp of a member that never failed. */
@@ -89,11 +90,11 @@ export function oldestTimestamp(played: ScenarioTrace, fromTick: number, toTick:
   const up = frameAt(trace, toTick).up.slice()
   const first = frameAt(trace, fromTick)
   const stamps = first.stamps.map((stamp, pair) => (first.beliefs[pair] === LIVE ? stamp : Number.NaN))
-  let oldest: OldestTimestamp = { observer: 0, member: 1, ageMs: 0 }
+  let oldest: OldestTimestamp = { observer: 0, member: 1, ageMs: 0, tick: fromTick }
   const measure = (tick: number, observer: number, member: number): void => {
     const ageMs = clockAt(tick, scenario.params) - (stamps[observer * nodes + member] as number)
     if (ageMs > oldest.ageMs && observer !== member && up[observer] === 1 && up[member] === 1)
-      oldest = { observer, member, ageMs }
+      oldest = { observer, member, ageMs, tick }
   }
   readBetween(played, fromTick, toTick, {
     learn(tick, observer, member, stamp) {

@@ -17,7 +17,7 @@ import {
 } from '../challenge.ts'
 import type { ScenarioTrace } from '../lesson.ts'
 import { durationBetween } from '../trace-queries.ts'
-import { lastHeard, messagesBetween } from './causes.ts'
+import { holdupOf, lastHeard, messagesBetween } from './causes.ts'
 import { cut, delay, drift, setClock, slow } from './offers.ts'
 import {
   type Change,
@@ -81,7 +81,10 @@ function explainLiar(attempt: Attempt, tick: number): Explanation {
   )
   const verdictTick = verdict?.tick ?? tick
   const heardTick = lastHeard(attempt, MONITOR, VICTIM, verdictTick).tick
-  const beats = messagesBetween(attempt, heardTick, verdictTick).filter(({ from }) => from === VICTIM)
+  const beats = messagesBetween(attempt, heardTick, verdictTick)
+    .filter(({ from }) => from === VICTIM)
+    // One that has only just been sent is not late.
+    .filter((beat) => beat.fate !== 'pending' || holdupOf(attempt, MONITOR, beat.tick, verdictTick) !== null)
   const fates = new Set(beats.map(({ fate }) => fate))
   const cause = (): string => {
     if (beats.length === 0) return 'unsent'
@@ -89,10 +92,12 @@ function explainLiar(attempt: Attempt, tick: number): Explanation {
     return fates.has('lost') ? 'lost' : 'late'
   }
   const rangeMs = rangeAround(attempt, heardTick, tick)
+  // Space–time draws a member's own lost messages only between lanes that have been chosen.
+  const lanes = Array.from({ length: NODES }, (_, node) => node)
   return {
     reasons: ['silence', cause(), 'trusted'],
     figures: { silence: durationBetween(attempt, heardTick, verdictTick) },
-    evidence: { view: 'space-time', focus: VICTIM, story: { omit: ['values'], rangeMs } },
+    evidence: { view: 'space-time', focus: VICTIM, story: { lanes, omit: ['values'], rangeMs } },
   }
 }
 
@@ -248,7 +253,13 @@ function explainLifeguard(attempt: Attempt, deaths: readonly Change[], goalTick:
   const endTick = Math.max(goalTick, refutedTick)
   const count = verdictsOf(observer)
   return {
-    reasons: ['unrefuted', ...(count > 1 ? ['accuser'] : []), 'longer'],
+    reasons: [
+      'unrefuted',
+      ...(count > 1 ? ['accuser'] : []),
+      'longer',
+      ...(endTick > goalTick ? ['later'] : []),
+    ],
+    prices: ['detection'],
     figures: { ...pairFigures(death), count: countFigure(count) },
     evidence: {
       view: 'space-time',

@@ -112,7 +112,7 @@ function explainReunion(attempt: Attempt, partition: ActiveFault, tick: number):
       view: 'space-time',
       focus: revival?.member,
       story: {
-        rangeMs: rangeAround(attempt, partition.from, tick),
+        rangeMs: rangeAround(attempt, (first?.tick ?? partition.until) - attempt.trace.ticksPerRound, tick),
         omit: ['probes', 'losses', 'values', 'brackets'],
       },
     },

@@ -60,12 +60,13 @@ function explainLossy(played: ScenarioTrace, fromTick: number, endTick: number):
   const timeoutMs = Number(played.scenario.params.tFailMs)
   const oldest = oldestTimestamp(played, fromTick, endTick)
   const messages = Math.round(perNodeSecond(played, 'messages', endTick))
+  const raised = [
+    ...(timeoutMs > LOSSY_START.tFailMs ? ['longer'] : []),
+    ...(messages > LOSSY_START.messagesPerSecond ? ['more'] : []),
+  ]
   return {
-    reasons: [
-      ...(timeoutMs > LOSSY_START.tFailMs ? ['longer'] : []),
-      ...(messages > LOSSY_START.messagesPerSecond ? ['more'] : []),
-      'oldest',
-    ],
+    reasons: [...raised, 'oldest'],
+    prices: raised,
     figures: {
       ...pairFigures(oldest),
       age: msFigure(oldest.ageMs),
@@ -141,23 +142,34 @@ const hasRequiredActions = ({ actions, params }: Scenario): boolean => {
   return isLost && isKilled && actions.length === 2
 }
 
-/** Says how rarely the nodes sent, and how near that came to a false positive. The picture shows the detection. */
+/** Space–time has room for only 64 rounds of this cluster, margins included. */
+const SHOWN_ROUNDS = { before: 32, after: 12 }
+
+/** Says how rarely the nodes sent, and shows the pair that came nearest to a false positive. */
 function explainThrifty(
   played: ScenarioTrace,
   killedTick: number,
   detectedTick: number,
   endTick: number,
 ): Explanation {
-  const rangeMs = rangeAround(played, killedTick / 2, detectedTick)
+  const oldest = oldestTimestamp(played, 0, endTick)
+  const { ticksPerRound } = played.trace
+  const rangeMs = rangeAround(
+    played,
+    Math.max(0, oldest.tick - SHOWN_ROUNDS.before * ticksPerRound),
+    Math.min(endTick, oldest.tick + SHOWN_ROUNDS.after * ticksPerRound),
+  )
   return {
     reasons: ['rarely', 'oldest'],
+    prices: ['detection'],
     figures: {
+      ...pairFigures(oldest),
       messages: countFigure(Math.round(10 * perNodeSecond(played, 'messages', endTick)) / 10),
-      age: msFigure(oldestTimestamp(played, 0, endTick).ageMs),
+      age: msFigure(oldest.ageMs),
       timeout: msFigure(Number(played.scenario.params.tFailMs)),
       detection: durationBetween(played, killedTick, detectedTick - 1),
     },
-    evidence: { view: 'space-time', focus: DEAD, story: { observer: 0, rangeMs } },
+    evidence: { view: 'space-time', focus: oldest.member, story: { observer: oldest.observer, rangeMs } },
   }
 }
 

@@ -27,8 +27,10 @@ const sliders: ByName<string> = { roundMs: 'Round', fanout: 'Fanout' }
 export const enChallengeCard = {
   actions: 'Actions',
   howToAct: 'Apply an action, then press Play.',
+  usedUp: 'Only one action is allowed. Press Play, or start again.',
   howToRetry: 'Start again to try other values.',
   howToTune: 'Move a slider, then press Play.',
+  howToRetune: 'Move a slider to try other values.',
   offers,
   notes,
   sliders,
@@ -43,7 +45,7 @@ const RULES = {
   seed: 'The random seed was changed. It is fixed, so that luck does not decide.',
   settings: 'A setting was changed. In this challenge they are fixed.',
   actions: 'You used more than one fault.',
-  premature: 'You acted before all nodes knew each other, so your action may miss its effect.',
+  premature: 'You acted before all nodes knew each other, and {observer} does not know {node}.',
 }
 
 const SINGLED_OUT = {
@@ -60,6 +62,9 @@ const PARTITION = {
   split: 'The network is split.',
 }
 
+const NEAREST_MISS =
+  'The nearest miss: {observer}’s timestamp of {node} reached an age of {age}, within the timeout of {timeout}.'
+
 const TUNING = {
   alarm: 'A false positive: {observer} got no fresh timestamp of {node} in time, although {node} is running.',
   unlisted: '{observer} does not list {node} as alive.',
@@ -74,8 +79,8 @@ export const enChallenges: ByName<ChallengeText> = {
     why: {
       silence: 'n0 went {silence} without a new heartbeat from n5, and declared it dead.',
       lost: 'n5 kept sending, but its heartbeats were lost.',
-      late: 'n5 kept sending, but its heartbeats had not been read yet.',
-      unsent: 'n5 was running, but too slowly to send one in that time.',
+      late: 'n5 was running, but its heartbeats were delayed.',
+      unsent: 'n5 was running, but too slowly to send one in time.',
       ignored: 'Heartbeats arrived, but none had a higher counter than the one that n0 held.',
       trusted: 'The monitor cannot tell that from a crash, and the others take its word.',
     },
@@ -108,7 +113,7 @@ export const enChallenges: ByName<ChallengeText> = {
         'A message from {sender} waited in n7’s queue during the pause. n7 read it when it resumed, {wait} after it was sent.',
       delayed: 'n7 heard it from {sender}, in a message that took {wait} to be read.',
       repeated:
-        'Earlier messages to n7 were lost. But the nodes keep repeating the rumour, and one from {sender} got through.',
+        'The nodes keep repeating the rumour, so a message from {sender} got through to n7 in the end.',
       first: 'No message to n7 was lost: {sender} simply told it only after all the others had heard.',
     },
     misses: {
@@ -130,10 +135,10 @@ export const enChallenges: ByName<ChallengeText> = {
       verdicts:
         '{observer} has given up on {node}, while {believer} lists it as alive. There is no vote: each node applies its own clock to its own list.',
       skewed:
-        '{observer}’s clock is {skew} ahead of {believer}’s, so the same timestamp looks that much older to it.',
+        '{observer}’s clock is {skew} ahead of {believer}’s, so every timestamp looks that much older to it.',
       shunned: 'All others have given up on {observer}, so they no longer gossip to it.',
-      unshared: '{believer} holds a newer timestamp of {node} than {observer} does.',
-      rows: 'In the matrix, compare their two rows in {node}’s column.',
+      unshared: '{believer} has a fresh timestamp of {node}, and {observer} does not.',
+      rows: 'In the matrix, compare their verdicts in {node}’s column.',
     },
     misses: {
       ...RULES,
@@ -218,8 +223,11 @@ export const enChallenges: ByName<ChallengeText> = {
       accuser: '{count} of the 5 verdicts were {observer}’s.',
       longer:
         'With Lifeguard, a suspicion that no other node confirms lasts six times as long, so a refutation has more time.',
+      later: 'The picture goes on past the goal, to show what followed.',
     },
-    price: 'With Lifeguard, a real crash also takes longer to declare, unless other nodes confirm it.',
+    price: {
+      detection: 'With Lifeguard, a real crash also takes longer to declare, unless other nodes confirm it.',
+    },
     misses: {
       ...RULES,
       forbidden: 'Your action does something other than delay messages.',
@@ -234,10 +242,9 @@ export const enChallenges: ByName<ChallengeText> = {
     why: {
       rarely:
         'Lists are large, so the bytes depend on how often they are sent: here, {messages} messages a second from each node.',
-      oldest:
-        'At that rate, the oldest timestamp of a running node reached {age}, within the timeout of {timeout}.',
+      oldest: NEAREST_MISS,
     },
-    price: 'It took {detection} until all had detected the crash.',
+    price: { detection: 'It took {detection} until all had detected the crash.' },
     misses: {
       ...RULES,
       ...TUNING,
@@ -253,11 +260,12 @@ export const enChallenges: ByName<ChallengeText> = {
     why: {
       longer: 'A longer timeout gives a fresh timestamp more time to arrive.',
       more: 'More messages give a fresh timestamp more paths around the losses.',
-      oldest:
-        'The nearest miss: {observer}’s timestamp of {node} reached an age of {age}, within the timeout of {timeout}.',
+      oldest: NEAREST_MISS,
     },
-    price:
-      'A real crash takes up to {timeout} to detect (at first 2.5 s), and each node sends {messages} messages a second (at first 4).',
+    price: {
+      longer: 'A real crash takes up to {timeout} to detect, instead of 2.5 s.',
+      more: 'Each node sends {messages} messages a second, instead of 4.',
+    },
     misses: {
       ...RULES,
       ...TUNING,

@@ -5,8 +5,10 @@ import type { ByName, ChallengeText } from '../types.ts'
 export const zhChallengeCard: typeof enChallengeCard = {
   actions: '操作',
   howToAct: '先执行操作，再点击“播放”。',
+  usedUp: '只能执行一个操作。请点击“播放”，或重新开始。',
   howToRetry: '重新开始后，可以换个值再试。',
   howToTune: '先拖动滑块，再点击“播放”。',
+  howToRetune: '拖动滑块，可以换个值再试。',
   offers: {
     kill: '终止',
     freeze: '暂停',
@@ -36,7 +38,7 @@ const RULES = {
   seed: '随机种子已被修改。为免靠运气取胜，它是固定的。',
   settings: '设置已被修改。本挑战的设置是固定的。',
   actions: '你使用了不止一个故障。',
-  premature: '你操作时，节点还没有全部互相发现，操作可能因此无效。',
+  premature: '你操作时，节点还没有全部互相发现；{observer} 仍不知道 {node}。',
 }
 
 const SINGLED_OUT = {
@@ -53,6 +55,9 @@ const PARTITION = {
   split: '网络处于分区状态。',
 }
 
+const NEAREST_MISS =
+  '最接近误报的一次：{observer} 记录的 {node} 时间戳已是 {age}前的，但没有超过 {timeout}的超时。'
+
 const TUNING = {
   alarm: '出现误报：{node} 仍在运行，但 {observer} 没能及时收到它的新时间戳。',
   unlisted: '{observer} 没有把 {node} 列为存活。',
@@ -67,8 +72,8 @@ export const zhChallenges: ByName<ChallengeText> = {
     why: {
       silence: 'n0 有 {silence}没收到 n5 的新心跳，于是判定它失效。',
       lost: 'n5 一直在发送，但心跳丢失了。',
-      late: 'n5 一直在发送，但心跳还没有被读到。',
-      unsent: 'n5 仍在运行，但太慢，这段时间里一次心跳也没发出。',
+      late: 'n5 仍在运行，但心跳被延迟了。',
+      unsent: 'n5 仍在运行，但太慢，没能及时发出心跳。',
       ignored: '心跳送到了，但计数都不比 n0 已有的大。',
       trusted: '监控节点无法把这种情况与宕机区分开，而其他节点都采纳它的判定。',
     },
@@ -98,7 +103,7 @@ export const zhChallenges: ByName<ChallengeText> = {
       around: '没有 n7，Gossip 也能沿环的两个方向传遍其他节点。',
       queued: '暂停期间，{sender} 的消息一直在 n7 的队列里。n7 恢复后才读到它，距发出已有 {wait}。',
       delayed: 'n7 是从 {sender} 得知的，这条消息发出 {wait}后才被读到。',
-      repeated: '先前发给 n7 的消息都丢失了。但各节点不断重发谣言，{sender} 的一条终于送达。',
+      repeated: '各节点不断重发谣言，{sender} 的一条消息终于送达 n7。',
       first: '发给 n7 的消息没有丢失，只是 {sender} 告诉它时，其他节点都已收到。',
     },
     misses: {
@@ -119,10 +124,10 @@ export const zhChallenges: ByName<ChallengeText> = {
     why: {
       verdicts:
         '{observer} 认为 {node} 已失效，{believer} 却认为它存活。这里没有投票：每个节点用自己的时钟检查自己的列表。',
-      skewed: '{observer} 的时钟比 {believer} 快 {skew}，同一个时间戳在它看来也就旧这么多。',
+      skewed: '{observer} 的时钟比 {believer} 快 {skew}，每个时间戳在它看来也就旧这么多。',
       shunned: '其他节点都认为 {observer} 已失效，不再向它发送 Gossip。',
-      unshared: '关于 {node}，{believer} 持有的时间戳比 {observer} 的新。',
-      rows: '请在矩阵的 {node} 列比较这两行。',
+      unshared: '{believer} 有 {node} 的新时间戳，{observer} 却没有。',
+      rows: '请在矩阵的 {node} 列比较两者的判断。',
     },
     misses: {
       ...RULES,
@@ -200,8 +205,9 @@ export const zhChallenges: ByName<ChallengeText> = {
         'ack 迟到，运行中的成员就会被怀疑。{observer} 怀疑 {node} 后，没能及时收到反驳，于是判定它失效。',
       accuser: '5 次判定中有 {count} 次出自 {observer}。',
       longer: '启用 Lifeguard 后，没有其他节点确认的怀疑会持续六倍的时间，反驳就有更多时间送达。',
+      later: '图中还画出了达成目标之后的情况。',
     },
-    price: '启用 Lifeguard 后，如果没有其他节点确认，真正的宕机也要更久才被判定。',
+    price: { detection: '启用 Lifeguard 后，如果没有其他节点确认，真正的宕机也要更久才被判定。' },
     misses: {
       ...RULES,
       forbidden: '你的操作不属于延迟消息。',
@@ -215,9 +221,9 @@ export const zhChallenges: ByName<ChallengeText> = {
     solution: '把每轮时长设为 0.4 秒，扇出设为 1，超时设为 11 秒。',
     why: {
       rarely: '列表很大，所以字节数取决于发送频率：这里每个节点每秒发送 {messages} 条消息。',
-      oldest: '在这个频率下，运行中节点的时间戳最旧时为 {age}，没有超过 {timeout}的超时。',
+      oldest: NEAREST_MISS,
     },
-    price: '宕机 {detection}后，所有节点才都检测到。',
+    price: { detection: '宕机 {detection}后，所有节点才都检测到。' },
     misses: {
       ...RULES,
       ...TUNING,
@@ -233,10 +239,12 @@ export const zhChallenges: ByName<ChallengeText> = {
     why: {
       longer: '超时更长，新时间戳就有更多时间送达。',
       more: '消息更多，新时间戳就有更多路径绕过丢包。',
-      oldest: '最接近误报的一次：{observer} 记录的 {node} 时间戳已是 {age}前的，但没有超过 {timeout}的超时。',
+      oldest: NEAREST_MISS,
     },
-    price:
-      '真正的宕机最多要 {timeout}才能检测到（原为 2.5 秒），每个节点每秒发送 {messages} 条消息（原为 4 条）。',
+    price: {
+      longer: '真正的宕机最多要 {timeout}才能检测到（原为 2.5 秒）。',
+      more: '每个节点每秒发送 {messages} 条消息（原为 4 条）。',
+    },
     misses: {
       ...RULES,
       ...TUNING,
