@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest'
 import { restartScenario } from '../../src/app/lessons/challenge-restart.ts'
+import { memberOf, viewOfMiss } from '../../src/app/lessons/challenge-topic.ts'
 import { faultChoicesFor, linkPartnerOf } from '../../src/app/playground/faults/fault-choices.ts'
 import { defaultFaultDraft, parseFaultDraft } from '../../src/app/playground/faults/fault-draft.ts'
 import { attemptOf, judge } from '../../src/lessons/challenges/judge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
-import { memberOf, viewOfMiss } from '../../src/lessons/challenges/views.ts'
 import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { createRng, pickSome } from '../../src/sim/core/math/rng.ts'
 import { LIVE } from '../../src/sim/core/members/belief.ts'

@@ -1,7 +1,8 @@
 /** What the page turns to during an attempt. */
+
+import type { Challenge, Miss } from '../../lessons/challenge.ts'
 import type { TopicState } from '../../session/topic/topic-reducer.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import type { Challenge, Miss } from '../challenge.ts'
 
 /** Returns the member that the attempt is about: the one that the challenge names, or else the last one killed. */
 export function memberOf({ viewState }: Challenge, { actions, nodes }: Scenario): number | null {
