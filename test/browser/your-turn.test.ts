@@ -243,6 +243,7 @@ test('a challenge opens from the course, and a slider on its card solves it', as
     /not solved yet.*A lossy network/,
   )
   await link.click()
+  await expect(page.locator('.faults-in-force')).toContainText(/20\s% loss/)
   await page.locator('.challenge').getByRole('slider', { name: 'Timeout' }).press('End')
   await expect(page.locator('.challenge').getByRole('slider', { name: 'Timeout' })).toHaveValue('5000')
   await call(page, 'step', 100)
@@ -269,4 +270,9 @@ test('an attempt outlasts a reload, and the course opens the challenge afresh', 
   await page.getByRole('link', { name: /A timestamp that stands still$/ }).click()
   await expect(card).toContainText('Apply an action')
   await expect(position).toHaveText('round 20')
+  // A link to another challenge, opened in the same tab, is no reload.
+  await call(page, 'step', 3)
+  await openPage(page, '/?lesson=challenge-parted')
+  await expect(card).toBeVisible()
+  await expect(page.locator('.control-bar select')).toHaveValue('swim')
 })

@@ -19,7 +19,7 @@ import { act, attempt, both, delayed, range, skew, split, splitAndHeal } from '.
 
 const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000 }
 /** A move that puts another loss in the place of the challenge's own. */
-const otherLoss = (fields) => ({ ...act('loss', fields), replaces: true })
+const otherLoss = (fields) => ({ ...act('loss', { at: -10, ...fields }), replaces: true })
 const SAFE = { tFailMs: 5000, fanout: 2 }
 
 const startingAction = (offer) =>
@@ -193,7 +193,7 @@ test.each([
   ['liar', 'forbidden', act('freeze', { node: 5, forTicks: 100 })],
   ['liar', 'won', act('cut', { from: 0, to: 5, at: -50 })],
   ['liar', 'believed', act('cut', { from: 1, to: 5, at: -50 })],
-  ['buried', 'premature', act('offset', { node: 3, aheadMs: -10_000, at: -200 })],
+  ['buried', 'premature', act('offset', { node: 3, aheadMs: -10_000, at: -210 })],
   ['buried', 'won', skew(-6000)],
   ['buried', 'won', act('drift', { node: 3, ppt: -200 })],
   ['buried', 'ahead', skew(6000)],
@@ -231,11 +231,11 @@ test.each([
   ['lossy', 'won', { params: { tFailMs: 3750 } }],
   ['lossy', 'won', { params: { tFailMs: 4000 } }],
   ['lossy', 'alarm', {}],
-  ['lossy', 'won', { ...otherLoss({ percent: 20, at: -200, forTicks: 1000 }), params: SAFE }],
+  ['lossy', 'won', { ...otherLoss({ percent: 20, at: -210, forTicks: 1000 }), params: SAFE }],
   ['lossy', 'won', { ...otherLoss({ percent: 20, to: '0-11' }), params: SAFE }],
   ['lossy', 'loss', otherLoss({ percent: 20, to: '0-10' })],
   ['lossy', 'alarm', otherLoss({ percent: 20 })],
-  ['lossy', 'unlisted', act('loss', { percent: 100, at: -200 })],
+  ['lossy', 'unlisted', act('loss', { percent: 100, at: -210 })],
   ['lossy', 'loss', act('heal', { at: 10 })],
   ['lossy', 'loss', otherLoss({ percent: 10 })],
   ['lossy', 'timeout', { params: { tFailMs: 60_000 } }],

@@ -91,7 +91,8 @@ export const lossy: Challenge = {
     actions: [{ at: LOSSY_START.tick, kind: 'loss', percent: MIN_LOSS_PERCENT }],
   },
   viewState: { view: 'graph' },
-  startTick: LOSSY_START.tick,
+  // One round into the loss, so that the page shows it as in force.
+  startTick: LOSSY_START.tick + 10,
   roundsPerSecond: 8,
   sliders: [{ name: 'tFailMs', minimum: 500, maximum: MAX_TIMEOUT_MS, step: 250 }, FANOUT],
   allows: ({ kind }) => kind === 'loss',

@@ -65,7 +65,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   slow: {
     name: 'Slow down',
-    does: 'The node gets to run that many times less often. Its clock keeps time.',
+    does: 'The node gets to run that many times less often.',
     expect:
       'Its replies come late. If it waits longer than a round, so do its own messages. That can cause false positives on both sides.',
     of: ({ node, every }, { number }) =>

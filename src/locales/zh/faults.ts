@@ -62,7 +62,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   slow: {
     name: '降速',
-    does: '节点得到运行的机会降为几分之一，但时钟照常走。',
+    does: '节点得到运行的机会降为几分之一。',
     expect: '它的应答会变晚。间隔超过一轮时，它主动发出的消息也会变晚。双方都可能误报。',
     of: ({ node, every }, { number }) =>
       every === 1
