@@ -393,7 +393,7 @@ test('a presentation keeps the steps and Kill, and gives the graph three quarter
   await expect(button(page, 'Restart n3')).toBeInViewport({ ratio: 1 })
   for (const name of ['Next round', 'Next step'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 })
-  await expect(page.locator('.graph-text')).toContainText('n3just killed')
+  await expect(page.locator('.graph-text')).toContainText('n3killed just now')
   await expect(page.locator('.graph-text').getByText('time left')).toHaveCount(4)
   expect((await page.locator('.captioned').boundingBox()).height).toBeGreaterThanOrEqual(0.75 * HALL.height)
 })

@@ -4,7 +4,7 @@ import { zh } from '../../src/locales/zh.ts'
 
 test('a node that has just stopped did not do so 0.0 s ago', () => {
   const labels = [en, zh].flatMap(({ truth, ends }) => [49, 50].map((ms) => truth.ended(ends.killed, ms)))
-  expect(labels).toEqual(['just killed', 'killed 0.1\u00a0s ago', '刚刚被终止', '0.1\u00a0秒前被终止'])
+  expect(labels).toEqual(['killed just now', 'killed 0.1\u00a0s ago', '刚刚被终止', '0.1\u00a0秒前被终止'])
 })
 
 test('Chinese has one unit for short and long times', () => {

@@ -24,10 +24,10 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       up: (sinceMs: number): string =>
         sinceMs === 0 ? 'up since the start' : `up since ${roughly(sinceMs)}`,
       ended: (how: string, agoMs: number): string =>
-        roundsToZero(agoMs) ? `just ${how}` : `${how} ${roughly(agoMs)} ago`,
+        roundsToZero(agoMs) ? `${how} just now` : `${how} ${roughly(agoMs)} ago`,
       absent: 'not joined yet',
       frozen: (forMs: number): string =>
-        roundsToZero(forMs) ? 'just paused' : `paused for ${roughly(forMs)}`,
+        roundsToZero(forMs) ? 'paused just now' : `paused for ${roughly(forMs)}`,
     },
     header: {
       summary: (count: number, protocol: string, gossipMode: readonly string[]): string =>
