@@ -7,7 +7,7 @@ import { fillFigures, keepUnits } from '../../lessons/lesson-text.ts'
 import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../locales/challenges.ts'
 import type { ChallengeText } from '../../locales/types.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { usePlayer, useRun } from '../../model/use-run.ts'
+import { usePlayer, useRun, useViewState } from '../../model/use-run.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
@@ -46,6 +46,7 @@ interface OpenProps extends Omit<LessonPanelProps, 'name'> {
 function OpenChallenge({ run, challenge }: OpenProps) {
   const page = usePage()
   const messages = useMessages()
+  const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const { lessons, language } = messages
   const { challenges: t } = lessons
   const { space } = messages.steps
@@ -114,7 +115,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   return (
     <section className="lesson challenge" aria-label={title}>
       <LessonHeader title={t.one} leave={t.leave} close={() => page.route.navigate({})} />
-      <div className="lesson-place" ref={place}>
+      <div className="lesson-place" data-node-actions={hasSelection} ref={place}>
         <h2>{title}</h2>
         <p>{text?.goal}</p>
         {isLoaded && challenge.offers && (
