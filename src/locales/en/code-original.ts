@@ -12,7 +12,6 @@ export const enOriginal = {
   ],
   limit: (nodes: number): string => `Relay takes so many messages that it runs with at most ${nodes} nodes.`,
   showCode: 'Show the playground’s version of the code',
-  stormCause: 'The article’s rule: every message that arrives causes one to every member.',
   /** What a presentation has room for. */
   functions: {
     heading: 'The article’s functions',

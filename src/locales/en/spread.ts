@@ -113,6 +113,7 @@ export const enSpread = ({ number, plural }: Format) => {
       rateAt: (round: number, value: number): string => `round ${number(round)}: ${number(value)}`,
       storm: {
         heading: 'Message storm',
+        originalRule: 'The article’s rule: every message that arrives causes one to every member.',
         messages: 'messages sent',
         gossip: (count: number): string => `push gossip: ${number(count)}`,
         sent: (messages: number, gossip: number): string =>

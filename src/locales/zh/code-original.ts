@@ -12,7 +12,6 @@ export const zhOriginal: typeof enOriginal = {
   ],
   limit: (nodes) => `转发产生的消息很多，因此最多运行 ${nodes} 个节点。`,
   showCode: '查看本项目实现的代码',
-  stormCause: '原文的规则：每收到一条消息，就向所有成员各发一条。',
   functions: {
     heading: '原文的函数',
     purposes: {

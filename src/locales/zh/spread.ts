@@ -94,6 +94,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       rateAt: (round, value) => `第 ${number(round)} 轮：${number(value)}`,
       storm: {
         heading: '消息风暴',
+        originalRule: '原文的规则：每收到一条消息，就向所有成员各发一条。',
         messages: '发送的消息数',
         gossip: (count) => `推模式 Gossip：${number(count)}`,
         sent: (messages, gossip) =>

@@ -1,6 +1,5 @@
 /** The chart beside the graph of a message storm: each round's messages, and those of gossip. */
 import './storm-chart.css'
-import { ORIGINAL_TEXTS } from '../../locales/original.ts'
 import { describeStorm, stormRounds } from '../../model/storm.ts'
 import { useLive } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
@@ -32,7 +31,7 @@ export function StormChart({ run: handle }: RunProps) {
       <h2>{storm.heading}</h2>
       {run.store.get().scenario.code?.text === ALWAYS_RELAY && (
         <p className="note">
-          <WholeWords>{ORIGINAL_TEXTS[t.language].stormCause}</WholeWords>
+          <WholeWords>{storm.originalRule}</WholeWords>
         </p>
       )}
       <ChartFillsContext value={true}>
