@@ -52,7 +52,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const { space } = messages.steps
   const text = CHALLENGE_TEXTS[language][challenge.name]
   const title = messages.challengeTitles[challenge.name]?.title ?? ''
-  const isLoaded = useChallengeRun(run, challenge, title)
+  const isLoaded = useChallengeRun(run, challenge, title, { keepsAttempt: true })
   useShellPreparing(!isLoaded)
   useTopic(run, challenge, isLoaded)
   useMenuDefaults(challenge)

@@ -9,8 +9,16 @@ import { usePage } from '../page.ts'
 
 type Setup = LessonSetup & { readonly startTick?: number }
 
-/** Visits the challenge's run, in a branch called `title`, until unmount. Returns whether it has loaded. */
-export function useChallengeRun(run: RunHandle, challenge: Setup, title: string): boolean {
+/**
+ * Visits the challenge's run, in a branch called `title`, until unmount. Returns whether it has loaded. With
+ * `keepsAttempt`, a reload continues the attempt. A task starts again instead, because its work is a stored draft.
+ */
+export function useChallengeRun(
+  run: RunHandle,
+  challenge: Setup,
+  title: string,
+  { keepsAttempt = false } = {},
+): boolean {
   const { route } = usePage()
   const [isLoaded, setLoaded] = useState(false)
   // An effect event, because switching the language must not restart the challenge.
@@ -34,7 +42,7 @@ export function useChallengeRun(run: RunHandle, challenge: Setup, title: string)
       // A reload restores the session, and with it the attempt, on a branch other than the student's own.
       const state = run.store.get()
       const isRestored = route.get().navigations === 0 && visitOf(state, 'lesson')?.home !== state.branch
-      if (!isRestored) await load()
+      if (!keepsAttempt || !isRestored) await load()
       if (!isMounted) return
       run.player.setSpeed(challenge.roundsPerSecond)
       setLoaded(true)
@@ -48,7 +56,7 @@ export function useChallengeRun(run: RunHandle, challenge: Setup, title: string)
       run.viewState.set({ twin: null })
       void run.leave('lesson', start.ok ? [start.value] : [])
     }
-  }, [run, route, challenge])
+  }, [run, route, challenge, keepsAttempt])
   return isLoaded
 }
 
