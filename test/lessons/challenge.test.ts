@@ -193,7 +193,7 @@ test.each([
   ['liar', 'forbidden', act('freeze', { node: 5, forTicks: 100 })],
   ['liar', 'won', act('cut', { from: 0, to: 5, at: -50 })],
   ['liar', 'believed', act('cut', { from: 1, to: 5, at: -50 })],
-  ['buried', 'premature', act('offset', { node: 3, aheadMs: -10_000, at: -210 })],
+  ['buried', 'premature', act('offset', { node: 3, aheadMs: -10_000, at: -200 })],
   ['buried', 'won', skew(-6000)],
   ['buried', 'won', act('drift', { node: 3, ppt: -200 })],
   ['buried', 'ahead', skew(6000)],
