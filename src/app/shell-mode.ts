@@ -41,6 +41,8 @@ export function syncRootMode({ viewState }: Run): void {
     const { dataset } = document.documentElement
     dataset.hide = hide.join(' ')
     dataset.embedded = String(isEmbedded(viewState.get()))
+    // A link can hide the header in a tab too, where printing has whole pages.
+    dataset.framed = String(isEmbedded(viewState.get()) && parent !== window)
     dataset.present = String(present)
   }
   viewState.watch(follow)

@@ -73,6 +73,16 @@ for (const [kind, embed] of Object.entries(EMBEDDINGS)) {
   })
 }
 
+test('in a tab of its own, a page without its header prints a long table whole', async ({ page }) => {
+  const run = Buffer.from(JSON.stringify({ scenario: { nodes: 64 }, view: 'table' })).toString('base64url')
+  await openPage(page, `/?hide=header#run=${run}`)
+  const lastRow = page.locator('#view-table tbody tr').nth(63)
+  await expect(lastRow).toBeAttached()
+  await page.emulateMedia({ media: 'print' })
+  const [row, view] = [await lastRow.boundingBox(), await page.locator('#view-table').boundingBox()]
+  expect(row.y + row.height).toBeLessThanOrEqual(view.y + view.height + 1)
+})
+
 test('without its panel, the picture has no ring that refers to the panel', async ({ page }) => {
   for (const [query, count] of [
     ['', 1],
