@@ -1,12 +1,12 @@
 /** The settings that an experiment must state, so that its result can be repeated in the playground. */
 
 import type { Messages } from '../locales/index.ts'
+import { describeSetting, settingLabel } from '../model/race/describe-change.ts'
+import { isTickDuration } from '../model/rounds-input.ts'
 import { OPENING } from '../session/opening.ts'
 import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
 import { defaultOf, type Parameter, valueIn } from '../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../sim/core/scenario.ts'
-import { describeSetting, settingLabel } from '../views/compare/describe-change.ts'
-import { isTickDuration } from '../views/fields/rounds-input.ts'
 import { initialScenarioOf } from './playground/controls/changes.ts'
 
 /**

@@ -1,6 +1,10 @@
 /** Runs comparisons as the page does, without workers or an animation loop. */
 import { onTestFinished, vi } from 'vitest'
 import { comparisonPlan } from '../../src/app/experiments/comparison-plan.ts'
+import { comparisonManagerOf } from '../../src/model/race/comparison-manager.ts'
+import { areInSync } from '../../src/model/race/divergence.ts'
+import { questionOf } from '../../src/model/race/question.ts'
+import { proposalFor } from '../../src/model/race/suggestions.ts'
 import { comparisonScenario } from '../../src/session/comparison/comparison.ts'
 import * as comparisonRuns from '../../src/session/comparison/comparison-run.ts'
 import { TOP_SPEED } from '../../src/session/player/player-state.ts'
@@ -8,10 +12,6 @@ import { steadyLoss } from '../../src/sim/core/actions/steady-loss.ts'
 import { WORKER_REGISTRY as registry } from '../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
 import * as painters from '../../src/ui/painters.ts'
-import { comparisonManagerOf } from '../../src/views/compare/comparison-manager.ts'
-import { areInSync } from '../../src/views/compare/divergence.ts'
-import { questionOf } from '../../src/views/compare/question.ts'
-import { proposalFor } from '../../src/views/compare/suggestions.ts'
 import { textsIn } from './page-text/render.tsx'
 
 const { openComparisonRun } = comparisonRuns

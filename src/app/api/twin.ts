@@ -2,13 +2,13 @@
 
 import { readScenarioFile } from '../../formats/reader.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
+import { compareWithScenario } from '../../model/race/commands.ts'
+import { type ComparisonManager, comparisonManagerOf } from '../../model/race/comparison-manager.ts'
+import { areInSync, currentDivergence } from '../../model/race/divergence.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
-import { compareWithScenario } from '../../views/compare/commands.ts'
-import { type ComparisonManager, comparisonManagerOf } from '../../views/compare/comparison-manager.ts'
-import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'
 import { plainFrameOf } from './state.ts'
 import type { PlaygroundTwin } from './types.ts'
 

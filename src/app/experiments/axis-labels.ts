@@ -6,6 +6,9 @@ import type { Row } from '../../experiments/sweep/table.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import { measureIn } from '../../locales/measure.ts'
+import { formatSettingValue, PRESET, settingLabel, unitOf } from '../../model/race/describe-change.ts'
+import { latencyMs } from '../../model/race/protocol-change.ts'
+import { isTickDuration } from '../../model/rounds-input.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import {
   LATENCY_MAX_TICKS,
@@ -16,9 +19,6 @@ import type { Parameter, ParameterValue } from '../../sim/core/parameters/parame
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { formatSettingValue, PRESET, settingLabel, unitOf } from '../../views/compare/describe-change.ts'
-import { latencyMs } from '../../views/compare/protocol-change.ts'
-import { isTickDuration } from '../../views/fields/rounds-input.ts'
 import { changesFromOpening, describeField } from '../stated-settings.ts'
 
 function parameterOf(name: string): Parameter | undefined {

@@ -1,13 +1,13 @@
 /** The fields of one cluster in the experiment form. A setting that an axis varies has none. */
 import { protocolName } from '../../locales/label.ts'
 import { measureIn } from '../../locales/measure.ts'
+import { PROTOCOL, settingLabel } from '../../model/race/describe-change.ts'
+import { isTickDuration } from '../../model/rounds-input.ts'
 import { isSteady, LOSS } from '../../sim/core/actions/steady-loss.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { withValue } from '../../sim/core/scenario-variation.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { PROTOCOL, settingLabel } from '../../views/compare/describe-change.ts'
-import { isTickDuration } from '../../views/fields/rounds-input.ts'
 import { ParameterField, RoundsField } from '../playground/settings/parameter-field.tsx'
 import {
   type DraftValue,

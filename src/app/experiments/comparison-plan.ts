@@ -1,5 +1,7 @@
 /** Turns a comparison of two runs into an experiment that asks the same question of many. */
 import { readPlan, unsuitedWarnings } from '../../experiments/sweep/plan.ts'
+import { PROTOCOL, settingsOf } from '../../model/race/describe-change.ts'
+import type { Pairing } from '../../model/race/pairing.ts'
 import type { Subject } from '../../model/race/progress.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
@@ -8,8 +10,6 @@ import { detectsFailures } from '../../sim/core/protocol.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
 import { type Action, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { PROTOCOL, settingsOf } from '../../views/compare/describe-change.ts'
-import type { Pairing } from '../../views/compare/use-comparison.ts'
 
 const TRIALS = 100
 

@@ -1,6 +1,7 @@
 /** Reads a draft's cluster as its axes vary it. Unlike a plan's cells, this works while a field is invalid. */
 
 import { applyAxes, CLUSTER } from '../../experiments/sweep/plan.ts'
+import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { isSteady } from '../../sim/core/actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { safeTimeoutRounds } from '../../sim/core/parameters/main-parameter.ts'
@@ -15,7 +16,6 @@ import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { DEFAULT_NODES, isRecord, type Registry, readAction } from '../../sim/core/scenario.ts'
 import { type RawScenario, type Variation, withValue } from '../../sim/core/scenario-variation.ts'
 import { customDeclarationOf, readCode } from '../../sim/core/user-code/custom-protocol.ts'
-import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
 import { axesOf, type ClusterName, clusterOf, type PlanDraft, varies } from './plan-draft.ts'
 
 /** A cluster with one value of each axis, and with its defaults filled in. */

@@ -3,11 +3,11 @@
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { MEASURES } from '../../experiments/sweep/measures.ts'
 import { type Axis, CLUSTER, readPlan } from '../../experiments/sweep/plan.ts'
+import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario } from '../../sim/core/scenario.ts'
-import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
 import { nodeCountParameter, SEED } from '../playground/settings/settings-draft.ts'
 import { commonParameters, type DraftCell, draftCellsOf } from './draft-cluster.ts'
 import {

@@ -6,6 +6,7 @@
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { measuresFor } from '../../experiments/sweep/measures.ts'
 import { type Axis, CLUSTER } from '../../experiments/sweep/plan.ts'
+import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
 import { defaultScenario } from '../../session/session.ts'
@@ -21,7 +22,6 @@ import {
 } from '../../sim/core/scenario.ts'
 import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
 
 export interface PlanDraft {
   readonly rules?: number

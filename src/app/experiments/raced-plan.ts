@@ -2,13 +2,13 @@
 import { CLUSTER, type SweepPlan, unsuitedWarnings } from '../../experiments/sweep/plan.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
+import type { Pairing } from '../../model/race/pairing.ts'
+import { questionOf } from '../../model/race/question.ts'
 import type { Both } from '../../model/race/race.ts'
+import { shortNames } from '../../model/race/short-names.ts'
 import { differenceOf, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
-import { questionOf } from '../../views/compare/question.ts'
-import { shortNames } from '../../views/compare/short-names.ts'
-import type { Pairing } from '../../views/compare/use-comparison.ts'
 import { cellLabel } from './axis-labels.ts'
 
 export interface RacedPlan extends Pick<Pairing, 'question' | 'scenarios' | 'names'> {

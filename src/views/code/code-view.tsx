@@ -1,11 +1,11 @@
 /** The code view: shows the protocol's script, or says why there is none. */
 import { parameterLabel, protocolName } from '../../locales/label.ts'
+import { formatSettingValue } from '../../model/race/describe-change.ts'
 import { useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { listingRequirements, scriptOf } from '../../sim/script/listings/registry.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { formatSettingValue } from '../compare/describe-change.ts'
 import { useShell } from '../shell.ts'
 import { Listing } from './listing.tsx'
 import './code.css'

@@ -1,6 +1,11 @@
 /** A comparison's question, answer and button, above its pictures. It stands in for the side panel, as in a presentation. */
 import { compact } from '../../model/figures/figure.ts'
+import { comparisonManagerOf } from '../../model/race/comparison-manager.ts'
+import type { Pairing } from '../../model/race/pairing.ts'
+import { describeQuestion } from '../../model/race/question.ts'
 import { readRace } from '../../model/race/race.ts'
+import { noteOnJoins, notesOnSetup } from '../../model/race/race-notes.ts'
+import { readAnswer } from '../../model/race/read-answer.ts'
 import { tableOf } from '../../model/race/table.ts'
 import type { Comparison } from '../../session/comparison/comparison.ts'
 import type { RunHandle, RunProps } from '../../session/session.ts'
@@ -8,11 +13,8 @@ import { peek } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { AnswerBars } from './answer-bars.tsx'
 import { stopComparing } from './compare-button.tsx'
-import { comparisonManagerOf } from './comparison-manager.ts'
-import { describeQuestion } from './question.ts'
-import { AnswerSentences, FigureTable, RaceButton, readAnswer } from './race-answer.tsx'
-import { noteOnJoins, notesOnSetup } from './race-notes.ts'
-import { type Pairing, useBothRuns } from './use-comparison.ts'
+import { AnswerSentences, FigureTable, RaceButton } from './race-answer.tsx'
+import { useBothRuns } from './use-both-runs.ts'
 
 interface Props extends RunProps {
   readonly otherRun: RunHandle

@@ -1,7 +1,22 @@
 /** The chooser of a comparison: one-click questions, or a form for any setting. */
 
 import { useId, useMemo, useState } from 'react'
+import { comparisonManagerOf } from '../../model/race/comparison-manager.ts'
+import {
+  describeLatency,
+  formatSettingValue,
+  nameRuns,
+  PRESET,
+  PROTOCOL,
+  settingLabel,
+  unitOf,
+} from '../../model/race/describe-change.ts'
+import { describePairing } from '../../model/race/pairing.ts'
+import { describeQuestion } from '../../model/race/question.ts'
 import type { Both } from '../../model/race/race.ts'
+import { askQuestion } from '../../model/race/start-race.ts'
+import { activeParameters, type Proposal, proposalFor, suggestionsFor } from '../../model/race/suggestions.ts'
+import { isTickDuration, nearestTick, roundsSpec } from '../../model/rounds-input.ts'
 import { useRun } from '../../model/use-run.ts'
 import { ownClusterOf } from '../../session/comparison/own-cluster.ts'
 import { peek, type RunHandle, type RunProps } from '../../session/session.ts'
@@ -18,24 +33,9 @@ import { Select } from '../../ui/controls/select.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { NumberField } from '../fields/number-field.tsx'
-import { isTickDuration, nearestTick, roundsSpec } from '../fields/rounds-input.ts'
 import { inShownUnit } from '../fields/shown-units.ts'
 import { stopComparing } from './compare-button.tsx'
 import { ComparedFaults } from './compared-faults.tsx'
-import { comparisonManagerOf } from './comparison-manager.ts'
-import {
-  describeLatency,
-  formatSettingValue,
-  nameRuns,
-  PRESET,
-  PROTOCOL,
-  settingLabel,
-  unitOf,
-} from './describe-change.ts'
-import { describeQuestion } from './question.ts'
-import { askQuestion } from './start-race.ts'
-import { activeParameters, type Proposal, proposalFor, suggestionsFor } from './suggestions.ts'
-import { describePairing } from './use-comparison.ts'
 
 interface Props extends RunProps {
   /** The comparison run and the names of both runs, if the chooser was opened from a comparison. */

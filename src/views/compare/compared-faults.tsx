@@ -6,7 +6,7 @@ import { readComparison } from '../../session/comparison/comparison.ts'
 import type { RunHandle, RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { useBothRuns } from './use-comparison.ts'
+import { useBothRuns } from './use-both-runs.ts'
 
 interface Props extends RunProps {
   readonly otherRun: RunHandle

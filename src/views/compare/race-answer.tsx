@@ -1,33 +1,19 @@
 /** A race's question, answer and button. The side panel shows them or, where there is none, a strip above the pictures. */
 import './race-answer.css'
-import type { Messages } from '../../locales/index.ts'
-import { type Answer, answerOf } from '../../model/race/answer.ts'
+import type { Answer } from '../../model/race/answer.ts'
+import { comparisonManagerOf } from '../../model/race/comparison-manager.ts'
+import type { Pairing } from '../../model/race/pairing.ts'
 import { isSettled } from '../../model/race/progress.ts'
 import type { Both, Race } from '../../model/race/race.ts'
+import { mayStart, startRace } from '../../model/race/start-race.ts'
 import type { Row } from '../../model/race/table.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Comparison } from '../../session/comparison/comparison.ts'
 import { peek, type RunProps } from '../../session/session.ts'
-import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { WholeWords } from '../../ui/whole-words.tsx'
-import { comparisonManagerOf } from './comparison-manager.ts'
-import { priceOf } from './question.ts'
-import { questionKindOf } from './question-kinds.ts'
-import { mayStart, startRace } from './start-race.ts'
-import type { Pairing } from './use-comparison.ts'
-
-/** The answer to a comparison's question, as it is shown and spoken. */
-export function readAnswer(race: Race, { question, scenarios, names }: Pairing, t: Messages): Answer {
-  const answer = answerOf(race, names, priceOf(question, race.subject?.goal ?? question.goal), t)
-  const { same, level, tooRare } = t.race.answer
-  if (sameScenario(...scenarios)) return { ...answer, gain: same, price: null }
-  // A small cluster's short run would otherwise teach that a shorter timeout, or loss, is free.
-  const seemsFree = questionKindOf(question.change?.name).isRisky && answer.price === level.noMistakes
-  return seemsFree ? { ...answer, price: tooRare } : answer
-}
 
 /** `answer` is undefined while the comparison run is starting. */
 export function AnswerSentences({ answer }: { readonly answer: Answer | undefined }) {

@@ -1,11 +1,11 @@
 /** The page's number fields. They join the parser to the input, which may not import the simulator. */
 import type { Messages } from '../../locales/index.ts'
+import { formatRounds, nearestTick } from '../../model/rounds-input.ts'
 import { parseNumberList } from '../../sim/core/input/number-list.ts'
 import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/input/number-text.ts'
 import { smallestStep } from '../../sim/core/math/decimals.ts'
 import { type InputAttributes, NumberInput, type Verdict } from '../../ui/controls/number-input.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { formatRounds, nearestTick } from './rounds-input.ts'
 import { shownSize } from './shown-units.ts'
 
 interface Props extends InputAttributes {

@@ -4,6 +4,8 @@ import { useMemo } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, protocolName } from '../../locales/label.ts'
 import { describeActions } from '../../model/describe-actions.ts'
+import { compareWithScenario } from '../../model/race/commands.ts'
+import { describeSetting } from '../../model/race/describe-change.ts'
 import { usePlayer, useRun } from '../../model/use-run.ts'
 import { type Branch, updateBranch } from '../../session/branches.ts'
 import type { RunProps } from '../../session/session.ts'
@@ -13,8 +15,6 @@ import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { compareWithScenario } from '../compare/commands.ts'
-import { describeSetting } from '../compare/describe-change.ts'
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
 function branchName(branch: Branch, t: Messages): string {

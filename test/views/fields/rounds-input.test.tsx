@@ -5,8 +5,8 @@ import { settingsDraftOf } from '../../../src/app/playground/settings/settings-d
 import { SettingsFields } from '../../../src/app/playground/settings/settings-fields.tsx'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
+import { formatRounds, nearestTick } from '../../../src/model/rounds-input.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
-import { formatRounds, nearestTick } from '../../../src/views/fields/rounds-input.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
 

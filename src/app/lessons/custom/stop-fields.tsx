@@ -10,12 +10,12 @@ import {
   type QuestionJson,
 } from '../../../formats/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
+import { roundsSpec } from '../../../model/rounds-input.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
-import { roundsSpec } from '../../../views/fields/rounds-input.ts'
 import { usePage } from '../../page.ts'
 import { ownPlaylist, takeMoment } from './playlist.ts'
 import { completeForm, endOf, type Stop, showMoment } from './stops.ts'

@@ -1,13 +1,13 @@
 /** Decides what a screen reader is told about a comparison, given what it has been told already. */
 import type { Messages } from '../../../locales/index.ts'
 import { type BarChart, standingsOf } from '../../../model/race/answer.ts'
+import type { Pairing } from '../../../model/race/pairing.ts'
+import { describeQuestion } from '../../../model/race/question.ts'
 import { type Both, type Race, readRace } from '../../../model/race/race.ts'
+import { readAnswer } from '../../../model/race/read-answer.ts'
 import { readCluster } from '../../../model/read.ts'
 import { describeFailedSearch } from '../../../model/simulated/current-step.ts'
 import type { Run } from '../../../session/session.ts'
-import { describeQuestion } from '../../../views/compare/question.ts'
-import { readAnswer } from '../../../views/compare/race-answer.tsx'
-import type { Pairing } from '../../../views/compare/use-comparison.ts'
 import { describePosition, motionOf } from '../../notices/narrator.ts'
 
 interface Shown {

@@ -1,12 +1,12 @@
 /** Has the live region speak of both runs of a comparison, in place of the first one's beliefs. */
 import { useEffect, useMemo } from 'react'
+import { comparisonManagerOf } from '../../../model/race/comparison-manager.ts'
+import { areInSync } from '../../../model/race/divergence.ts'
+import { describePairing } from '../../../model/race/pairing.ts'
 import { useLiveOn } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { comparisonManagerOf } from '../../../views/compare/comparison-manager.ts'
-import { areInSync } from '../../../views/compare/divergence.ts'
-import { describePairing } from '../../../views/compare/use-comparison.ts'
 import { NO_PROMPT, usePage } from '../../page.ts'
 import { createComparisonNarrator } from './comparison-narrator.ts'
 

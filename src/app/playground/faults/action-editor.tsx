@@ -1,11 +1,11 @@
 /** The fault dialog's page for an action that is already scheduled. */
 import { useState } from 'react'
+import { compareWith } from '../../../model/race/commands.ts'
 import { peek, type RunProps } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { compareWith } from '../../../views/compare/commands.ts'
 import { usePage } from '../../page.ts'
 import { faultContextOf } from './fault-choices.ts'
 import { faultDraftOf, parseFaultDraft } from './fault-draft.ts'

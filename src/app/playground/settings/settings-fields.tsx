@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { fieldError, lookUpLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
 import type { ProtocolText } from '../../../locales/types.ts'
+import { isTickDuration } from '../../../model/rounds-input.ts'
 import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import {
   CLUSTER_PARAMETERS,
@@ -19,7 +20,6 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Explained } from '../../../ui/overlays/explained.tsx'
 import { savedOrStarterScript, savedSettingsFor } from '../../../views/code/editor/custom-script.ts'
-import { isTickDuration } from '../../../views/fields/rounds-input.ts'
 import { fieldHint, topologyWarning } from './field-hints.ts'
 import { ParameterField, RoundsField } from './parameter-field.tsx'
 import {

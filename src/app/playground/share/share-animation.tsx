@@ -2,6 +2,7 @@
 
 import { useEffect, useId, useState } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { roundsSpec } from '../../../model/rounds-input.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { SPEEDS } from '../../../session/player/player-state.ts'
 import { peek, type Run, type RunProps } from '../../../session/session.ts'
@@ -9,7 +10,6 @@ import { FURTHEST_TICK } from '../../../session/share/link.ts'
 import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
-import { roundsSpec } from '../../../views/fields/rounds-input.ts'
 import {
   ANIMATION_FORMATS,
   type AnimationFormat,

@@ -2,19 +2,19 @@ import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { actionLabel } from '../../../src/locales/label.ts'
 import { zh } from '../../../src/locales/zh.ts'
-import { comparisonScenario, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
-import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
-import { settingsOf } from '../../../src/views/compare/describe-change.ts'
+import { settingsOf } from '../../../src/model/race/describe-change.ts'
+import { describePairing } from '../../../src/model/race/pairing.ts'
 import {
   changesFor,
   latencyMs,
   ownLatencyOf,
   visibleChanges,
-} from '../../../src/views/compare/protocol-change.ts'
-import { describeQuestion } from '../../../src/views/compare/question.ts'
-import { QUESTION_KINDS } from '../../../src/views/compare/question-kinds.ts'
-import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
-import { describePairing } from '../../../src/views/compare/use-comparison.ts'
+} from '../../../src/model/race/protocol-change.ts'
+import { describeQuestion } from '../../../src/model/race/question.ts'
+import { QUESTION_KINDS } from '../../../src/model/race/question-kinds.ts'
+import { proposalFor, suggestionsFor } from '../../../src/model/race/suggestions.ts'
+import { comparisonScenario, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

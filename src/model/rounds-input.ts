@@ -1,9 +1,9 @@
 /** Converts between ticks, which scenarios store, and rounds, which the user types. */
 
-import type { NumberSpec } from '../../sim/core/input/number-text.ts'
-import { TICKS_PER_ROUND } from '../../sim/core/parameters/cluster-parameters.ts'
-import type { NumberParameter, Parameter } from '../../sim/core/parameters/parameter.ts'
-import type { TimeBase } from '../../sim/core/time/clock.ts'
+import type { NumberSpec } from '../sim/core/input/number-text.ts'
+import { TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
+import type { NumberParameter, Parameter } from '../sim/core/parameters/parameter.ts'
+import type { TimeBase } from '../sim/core/time/clock.ts'
 
 /** Declared in ticks, but ratios: the resolution of a round, and the slowdown of a slow node. */
 const RATIOS: readonly string[] = [TICKS_PER_ROUND.name, 'every']

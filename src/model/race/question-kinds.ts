@@ -1,13 +1,13 @@
 /** What Compare asks about each setting: the change that it offers, the race, its price and the question's words. */
 
 import type { Messages } from '../../locales/index.ts'
-import { presenterFor } from '../../model/presenters/registry.ts'
-import type { Subject } from '../../model/race/progress.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { PROTOCOL } from './describe-change.ts'
+import type { Subject } from './progress.ts'
 
 type Title = Exclude<keyof Messages['race']['questions'], 'without'>
 

@@ -1,21 +1,21 @@
 /** The notes that a comparison's answer needs. A reason is given only where it holds for every run of its kind. */
 
 import type { Messages } from '../../locales/index.ts'
-import { noteOnDetection } from '../../model/figures/detection.ts'
-import { compact } from '../../model/figures/figure.ts'
-import type { Answer } from '../../model/race/answer.ts'
-import { isOver } from '../../model/race/progress.ts'
-import { type Both, mapBoth, type Race } from '../../model/race/race.ts'
 import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
 import { latestRaceStep } from '../../session/comparison/own-cluster.ts'
 import type { Run } from '../../session/session.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { noteOnDetection } from '../figures/detection.ts'
+import { compact } from '../figures/figure.ts'
+import type { Answer } from './answer.ts'
 import { describeLatency, PROTOCOL } from './describe-change.ts'
+import type { Pairing } from './pairing.ts'
+import { isOver } from './progress.ts'
 import { ownLatencyOf, visibleChanges } from './protocol-change.ts'
 import { priceOf } from './question.ts'
-import type { Pairing } from './use-comparison.ts'
+import { type Both, mapBoth, type Race } from './race.ts'
 
 export function raceNotes(
   run: Run,

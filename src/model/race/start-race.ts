@@ -1,9 +1,5 @@
 /** Starts the race that answers a comparison's question. */
 
-import { TRAFFIC_ROUNDS } from '../../model/race/costs.ts'
-import { crashedNodeOf, type Subject } from '../../model/race/progress.ts'
-import type { Both } from '../../model/race/race.ts'
-import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import { formedTickOf } from '../../session/commands/new-cluster.ts'
 import { comparisonOf, comparisonScenario, msPerTick } from '../../session/comparison/comparison.ts'
 import type { RaceSetup } from '../../session/comparison/race-commands.ts'
@@ -15,9 +11,13 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import { countAware, countGivenUp, detectionCountsOf } from '../../sim/trace/queries/detection.ts'
 import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
+import { nextUpdateOf } from '../simulated/followed.ts'
 import { currentComparison } from './commands.ts'
 import { comparisonManagerOf } from './comparison-manager.ts'
+import { TRAFFIC_ROUNDS } from './costs.ts'
+import { crashedNodeOf, type Subject } from './progress.ts'
 import { priceOf, questionOf } from './question.ts'
+import type { Both } from './race.ts'
 import type { Proposal } from './suggestions.ts'
 
 /** Where a race begins, and what it takes to give it a subject. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
+import { nameRuns, nameRunsBriefly, withConditions } from '../../../src/model/race/describe-change.ts'
 import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
-import { nameRuns, nameRunsBriefly, withConditions } from '../../../src/views/compare/describe-change.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -1,14 +1,14 @@
 /** The line under a run's name, which says how the run works in what the question is about. */
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
-import type { Subject } from '../../model/race/progress.ts'
-import { type Both, mapBoth } from '../../model/race/race.ts'
 import { isOriginalSystem } from '../../session/original-system.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
+import type { Pairing } from './pairing.ts'
+import type { Subject } from './progress.ts'
+import { type Both, mapBoth } from './race.ts'
 import { hasFurtherLoss } from './short-names.ts'
-import type { Pairing } from './use-comparison.ts'
 
 export function describeWorkings(
   { question, scenarios }: Pick<Pairing, 'question' | 'scenarios'>,

@@ -3,7 +3,6 @@
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
-import { describeActions } from '../../model/describe-actions.ts'
 import {
   comparisonScenario,
   type Difference,
@@ -21,7 +20,8 @@ import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { isTickDuration } from '../fields/rounds-input.ts'
+import { describeActions } from '../describe-actions.ts'
+import { isTickDuration } from '../rounds-input.ts'
 import { latencyMs, ownLatencyOf, visibleChanges } from './protocol-change.ts'
 
 /** Further differences are only counted. */

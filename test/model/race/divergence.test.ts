@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
-import { currentDivergence, describeDivergence } from '../../../src/views/compare/divergence.ts'
+import { currentDivergence, describeDivergence } from '../../../src/model/race/divergence.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -1,10 +1,6 @@
 /** The question that a comparison asks. It follows from how the runs differ, so a link needs to store nothing for it. */
 
 import type { Messages } from '../../locales/index.ts'
-import { describeActions } from '../../model/describe-actions.ts'
-import type { Price } from '../../model/race/costs.ts'
-import { crashGoalOf, type Subject } from '../../model/race/progress.ts'
-import type { Both } from '../../model/race/race.ts'
 import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
 import { subtractActions } from '../../session/equality.ts'
 import { withoutLinkedChanges } from '../../session/original-system.ts'
@@ -13,8 +9,12 @@ import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { describeActions } from '../describe-actions.ts'
+import type { Price } from './costs.ts'
 import { PROTOCOL, settingsOf } from './describe-change.ts'
+import { crashGoalOf, type Subject } from './progress.ts'
 import { questionKindOf } from './question-kinds.ts'
+import type { Both } from './race.ts'
 
 type Goal = Subject['goal']
 

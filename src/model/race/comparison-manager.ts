@@ -3,8 +3,6 @@
  * the main run's cursor, and pauses playback when a run finishes its race.
  */
 
-import { lastValue } from '../../model/last-value.ts'
-import { raceStopOf, roundsAhead } from '../../model/race/stop.ts'
 import { withComparisonCommands } from '../../session/comparison/commands.ts'
 import { type Comparison, comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
 import { type ComparisonRun, openComparisonRun } from '../../session/comparison/comparison-run.ts'
@@ -17,6 +15,8 @@ import type { InputError } from '../../sim/core/result.ts'
 import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { addPainter, requestPaint } from '../../ui/painters.ts'
+import { lastValue } from '../last-value.ts'
+import { raceStopOf, roundsAhead } from './stop.ts'
 
 interface ComparisonState {
   /** Null if nothing is being compared. */

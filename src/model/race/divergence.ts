@@ -2,7 +2,6 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { BELIEFS, beliefName } from '../../sim/core/members/belief.ts'
@@ -12,6 +11,7 @@ import {
   type TraceDivergence,
 } from '../../sim/trace/queries/divergence.ts'
 import { withTies } from '../../sim/trace/queries/event-log.ts'
+import { runTimeBase } from '../simulated/actual-state.ts'
 
 /** Whether both runs show the same time. The comparison run may still be catching up. */
 export function areInSync(run: Run, otherRun: Run): boolean {

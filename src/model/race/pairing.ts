@@ -1,17 +1,12 @@
-/** What the pictures and the panel of a comparison both show. */
+/** The two scenarios of a comparison, with their names and the question that they answer. */
 
-import { useState } from 'react'
 import type { Messages } from '../../locales/index.ts'
-import { lastValue } from '../../model/last-value.ts'
-import type { Both } from '../../model/race/race.ts'
-import { useLive } from '../../model/use-run.ts'
 import { type Comparison, comparisonScenario, type Difference } from '../../session/comparison/comparison.ts'
 import type { Run, RunHandle } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { comparisonManagerOf } from './comparison-manager.ts'
 import { nameRuns, nameRunsBriefly, type RunNames, withConditions } from './describe-change.ts'
-import { areInSync } from './divergence.ts'
 import { type Question, questionOf } from './question.ts'
+import type { Both } from './race.ts'
 import { shortNames } from './short-names.ts'
 
 export interface Pairing {
@@ -51,22 +46,4 @@ export function describePairing(
 export function lessonNames(run: Run, otherRun: Run, comparison: Comparison, t: Messages): RunNames {
   const brief = comparison.changes.length > 1 ? nameRunsBriefly(run, otherRun, t) : null
   return withConditions(brief ?? nameRuns(comparison, run, t), comparison, run, t)
-}
-
-/**
- * Reads both runs a few times a second. Figures from different times would not compare, so the last result stands
- * while the comparison run catches up. Null until it first has.
- */
-export function useBothRuns<Value>(
-  handle: RunHandle,
-  otherHandle: RunHandle | null,
-  read: (run: Run, otherRun: Run) => Value,
-): Value | null {
-  const run = useLive(handle)
-  const otherRun = useLive(otherHandle ?? handle)
-  const [memory] = useState(lastValue<{ value: Value | null }>)
-  const last = memory([otherHandle], () => ({ value: null }))
-  if (otherHandle && areInSync(run, otherRun) && !comparisonManagerOf(run).isUpdating)
-    last.value = read(run, otherRun)
-  return last.value
 }

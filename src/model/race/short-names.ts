@@ -2,12 +2,12 @@
 
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
-import type { Both } from '../../model/race/race.ts'
 import { isSteady, LOSS } from '../../sim/core/actions/steady-loss.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { widthInEms } from '../../ui/draw/text-width.ts'
 import { describeSetting, formatSettingValue, type RunNames, settingsOf } from './describe-change.ts'
 import type { Question } from './question.ts'
+import type { Both } from './race.ts'
 
 /** Two such names fit above their columns, on two lines each. */
 const MAX_NAME_EMS = 13
