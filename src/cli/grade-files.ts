@@ -22,7 +22,7 @@ export interface GradingOptions {
   readonly timeout: number
 }
 
-/** Why the tests gave no verdict. */
+/** Why the tests gave no result. */
 interface Interruption {
   readonly limit: Limit
   readonly reason: string

@@ -224,7 +224,7 @@ function findPreset(field: Field, protocols: readonly Declaration[]): NamedPrese
   return presets.find((preset) => preset.name === name) as NamedPreset
 }
 
-/** A parameter beside `nodes` is the commonest slip, and the nearest key would be a misleading suggestion. */
+/** A parameter beside `nodes` is the most common mistake, and the nearest key would be a misleading suggestion. */
 function rejectMisplacedParameter(field: Field, { protocols }: Registry): void {
   const unknown = Object.keys(recordOf(field)).find(
     (key) => !matchName(key, ['$schema', ...WRITTEN_SCENARIO_KEYS]),

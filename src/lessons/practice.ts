@@ -6,7 +6,7 @@ import type { Practice, PracticeCheck } from './lesson.ts'
 import { toleranceOf } from './tolerance.ts'
 
 /** `unchecked` means that the run could not be computed, and `unplayed` that the student has not seen it yet. */
-export type Verdict =
+export type Mark =
   | 'right'
   | 'close'
   | 'wrong'
@@ -18,11 +18,11 @@ export type Verdict =
 
 export const isYesOrNo = (answer: string): answer is 'yes' | 'no' => answer === 'yes' || answer === 'no'
 
-export const isAccepted = (verdict: Verdict | null): boolean =>
-  verdict === 'right' || verdict === 'close' || verdict === 'unchecked'
+export const isAccepted = (mark: Mark | null): boolean =>
+  mark === 'right' || mark === 'close' || mark === 'unchecked'
 
 /** Compares an answer with the `actual` one, which the check has read from the run. */
-export function markAnswer(check: PracticeCheck, answer: string, actual: number | boolean): Verdict {
+export function markAnswer(check: PracticeCheck, answer: string, actual: number | boolean): Mark {
   if (check.kind === 'yes-no') {
     if (!isYesOrNo(answer)) return 'unreadable'
     return (answer === 'yes') === actual ? 'right' : 'wrong'

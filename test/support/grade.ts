@@ -2,9 +2,9 @@ import { fileURLToPath } from 'node:url'
 import { vi } from 'vitest'
 import * as grading from '../../src/experiments/grading/grade.ts'
 import { cli } from './cli.ts'
+import { gradeWithoutFigures } from './lab-tests.ts'
 import { IS_FULL } from './sample.ts'
 import { gradeByComment } from './scripted-grades.mjs'
-import { gradeWithoutFigures } from './verdicts.ts'
 
 const workerFile = fileURLToPath(new URL('./scripted-grades.mjs', import.meta.url))
 const GRADE_ALL = ['grade', '--tests', 'all', '--jobs', '1']

@@ -3,7 +3,6 @@ import { max, mean, min } from 'd3'
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { HEALTHY_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import { tableUnitOf } from '../../experiments/sweep/table.ts'
 import {
   isClear,
   isSlight,
@@ -11,8 +10,9 @@ import {
   judgePairs,
   MIN_PAIRS,
   type Runs,
-  type Verdict,
-} from '../../experiments/sweep/verdict.ts'
+  type SignTest,
+} from '../../experiments/sweep/sign-test.ts'
+import { tableUnitOf } from '../../experiments/sweep/table.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import { measureIn } from '../../locales/measure.ts'
@@ -68,7 +68,7 @@ export function racedAnswerOf(
   if (!outcomes || !measured.includes(outcomes.time)) return null
   if (plan.cells.length === 1) return chanceAnswerOf(results, outcomes.time, raced, t)
   const outcomeOf = (price: Price): string | undefined => measured.find((name) => name === outcomes[price])
-  const verdictOn = (price: Price): Verdict => judgeCells(results, outcomeOf(price) ?? '', 0, 1)
+  const testOf = (price: Price): SignTest => judgeCells(results, outcomeOf(price) ?? '', 0, 1)
 
   const gain = gainOf(results, outcomes.time, raced, t)
   const costs = mapBoth(SIDES, (side): Costs => {
@@ -86,12 +86,12 @@ export function racedAnswerOf(
   const weighed = weighPrice(
     priceOf(question, goal),
     costs,
-    (price, side) => higherSideOf(verdictOn(price)) === side,
+    (price, side) => higherSideOf(testOf(price)) === side,
   )
   const { price, dearer } = weighed
   const text = findingsIn(t)
   const paid = outcomeOf(price)
-  const tally = dearer === null ? [] : [text.raced.more(names[dearer], tallyOf(verdictOn(price), t))]
+  const tally = dearer === null ? [] : [text.raced.more(names[dearer], tallyOf(testOf(price), t))]
   const charts = paid
     ? [
         gain.chart,
@@ -104,7 +104,7 @@ export function racedAnswerOf(
 
   return {
     gain: gain.sentence,
-    price: gain.verdict.kind === 'too-few-runs' ? null : describePrice(weighed, names, gain.faster, t),
+    price: gain.test.kind === 'too-few-runs' ? null : describePrice(weighed, names, gain.faster, t),
     charts,
     notes: compact([
       text.raced.means(plan.trials),
@@ -148,12 +148,12 @@ function timeFormatOf({ goal, scenarios }: RacedPlan, t: Messages) {
     : { stepMs: 10, describe: t.format.exactSeconds }
 }
 
-function higherSideOf(verdict: Verdict): Side | null {
-  if (!isClear(verdict)) return null
-  return verdict.kind === 'higher' ? 1 : 0
+function higherSideOf(test: SignTest): Side | null {
+  if (!isClear(test)) return null
+  return test.kind === 'higher' ? 1 : 0
 }
 
-function tallyOf({ lower, higher, pairs }: Verdict, t: Messages): string {
+function tallyOf({ lower, higher, pairs }: SignTest, t: Messages): string {
   return findingsIn(t).tally({ agree: Math.max(lower, higher), disagree: Math.min(lower, higher), pairs })
 }
 
@@ -173,7 +173,7 @@ function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages
   const { answer, bars } = t.race
   const text = findingsIn(t)
   const times = mapBoth(SIDES, (side) => timesOf(results, outcome, side))
-  const verdict = judgePairs(...times)
+  const test = judgePairs(...times)
   const finished = mapBoth(times, (runs) => runs.filter((ms) => typeof ms === 'number'))
   // The means are rounded first, so that the gap is the difference of the figures on the bars.
   const { stepMs, describe } = timeFormatOf(raced, t)
@@ -181,27 +181,27 @@ function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages
     runs.length > 0 ? stepMs * Math.round(Number(mean(runs)) / stepMs) : null,
   )
 
-  const slower = higherSideOf(verdict)
+  const slower = higherSideOf(test)
   const barelyDiffers = slower !== null && isSlight(...times)
   const faster = slower === null || barelyDiffers ? null : otherSide(slower)
-  const areAllFinished = finished.every(({ length }) => length === verdict.pairs)
+  const areAllFinished = finished.every(({ length }) => length === test.pairs)
   const gapMs =
     faster !== null && areAllFinished ? Number(meansMs[otherSide(faster)]) - Number(meansMs[faster]) : 0
   const isOtherProtocol = scenarios[0].protocol !== scenarios[1].protocol
   const sentenceOf = (): string => {
-    if (verdict.kind === 'too-few-runs') return text.tooFew(MIN_PAIRS)
+    if (test.kind === 'too-few-runs') return text.tooFew(MIN_PAIRS)
     if (barelyDiffers) return text.raced.barelyChanges(...names, goal)
     if (faster !== null)
       return describeWin(names[faster], goal, gapMs > 0 ? describe(gapMs) : '', isOtherProtocol, t)
     if (meansMs.every((ms) => ms === null)) return text.raced.noneFinished
-    return verdict.lower + verdict.higher === 0 ? answer.tie : text.raced.notClearlyFaster
+    return test.lower + test.higher === 0 ? answer.tie : text.raced.notClearlyFaster
   }
   const finishedIn = (side: Side) => ({ count: finished[side].length, side: names[side] })
-  const { lower, higher, pairs } = verdict
+  const { lower, higher, pairs } = test
   const tally =
     lower === higher
       ? text.even(lower, pairs)
-      : text.raced.sooner(names[lower > higher ? 1 : 0], tallyOf(verdict, t))
+      : text.raced.sooner(names[lower > higher ? 1 : 0], tallyOf(test, t))
   const chart: BarChart = {
     figure: 'time',
     title: bars.titles[goal],
@@ -212,10 +212,10 @@ function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages
     ),
     tally: compact([
       lower + higher > 0 && tally,
-      !areAllFinished && text.finish(finishedIn(0), finishedIn(1), verdict.pairs),
+      !areAllFinished && text.finish(finishedIn(0), finishedIn(1), test.pairs),
     ]).join(t.steps.space),
   }
-  return { verdict, faster, meansMs, sentence: sentenceOf(), chart }
+  return { test, faster, meansMs, sentence: sentenceOf(), chart }
 }
 
 /** One burst can make a whole mean, so this says in how many runs there was an event, unless most of one side had one. */

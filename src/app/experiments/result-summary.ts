@@ -2,15 +2,15 @@
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import { comparedCells, isClear, judgeCells } from '../../experiments/sweep/sign-test.ts'
 import { comparableRow, countsEvents, type Row, sweepRows } from '../../experiments/sweep/table.ts'
-import { comparedCells, isClear, judgeCells } from '../../experiments/sweep/verdict.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import { measureIn } from '../../locales/measure.ts'
 import { SUSPECT } from '../../sim/core/members/belief.ts'
 import { declarationNamed } from '../../sim/protocols/registry.ts'
 import { cellLabel, cellsLabel, formatOutcome, outcomeTitle } from './axis-labels.ts'
-import { describeVerdict } from './describe-verdict.ts'
+import { describeDifference } from './describe-difference.ts'
 
 type Centre = 'mean' | 'p50'
 
@@ -58,7 +58,7 @@ export function summarizeResults(shown: ShownResults, t: Messages, answer?: stri
         ? [measureIn(t).unfinished(trials - happened, trials, MAX_TRIAL_ROUNDS)]
         : []
     if (name === outcome && answer) return [answer, ...leftOut].join(t.steps.space)
-    const { sentences, namesOutcome } = describeVerdict(shown, rows, t)
+    const { sentences, namesOutcome } = describeDifference(shown, rows, t)
     const unit = rows[0]?.unit === 'ms' ? undefined : rows[0]?.unit
     const statistic = { centre: name === outcome ? centre : 'mean', unit: namesOutcome ? unit : undefined }
     const text = [...sentences, ...describeValues(shown, rows, statistic, t), ...leftOut].join(t.steps.space)

@@ -13,7 +13,7 @@ import { hasPractised, type PracticeResult } from './course/answered.ts'
 import type { AnsweredVersion } from './course/practice-versions.ts'
 import { readFrom } from './in-sight.tsx'
 import { parseScenario } from './lesson-state.ts'
-import { ModelAnswer, useVerdict, VerdictLine, VersionNote } from './practice-feedback.tsx'
+import { MarkLine, ModelAnswer, useMark, VersionNote } from './practice-feedback.tsx'
 
 interface Props extends RunProps {
   readonly practice: Practice
@@ -124,17 +124,17 @@ function AnswerTask(props: Props) {
   )
   const [hasPlayed, setHasPlayed] = useState(false)
   if (!hasPlayed && !isPreparing && check && round >= check.firstRound) setHasPlayed(true)
-  const marked = useVerdict(run, practice, result)
-  const verdict = hasPlayed ? marked : 'unplayed'
+  const marked = useMark(run, practice, result)
+  const mark = hasPlayed ? marked : 'unplayed'
   const isChecked = check !== undefined && submitted === answer
-  const isDone = check ? isChecked && isAccepted(verdict) : submitted !== null
+  const isDone = check ? isChecked && isAccepted(mark) : submitted !== null
   const hasAnswer = hasPractised(answer)
   const original = useMemo(() => parseScenario(practice, run), [practice, run])
   const feedback = useRef<HTMLDivElement>(null)
   const foot = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (isDone || (isChecked && verdict)) readFrom(feedback.current, foot.current)
-  }, [isDone, isChecked, verdict])
+    if (isDone || (isChecked && mark)) readFrom(feedback.current, foot.current)
+  }, [isDone, isChecked, mark])
   const submit = (): void => {
     if (hasAnswer) setSubmitted(answer)
   }
@@ -161,7 +161,7 @@ function AnswerTask(props: Props) {
       )}
       <VersionNote version={props.version} />
       <div role="status" className="lesson-feedback" ref={feedback}>
-        {isChecked && <VerdictLine verdict={verdict} hint={texts.practiceHint} />}
+        {isChecked && <MarkLine mark={mark} hint={texts.practiceHint} />}
         {isChecked && !sameScenario(run.store.get().scenario, original) && (
           <p className="note">{lessons.practice.otherRun}</p>
         )}

@@ -1,7 +1,7 @@
-/** What a closing exercise says back: the verdict on an answer, and the model answer. */
+/** What a closing exercise says back: how an answer is marked, and the model answer. */
 import { useEffect, useState } from 'react'
 import type { Practice } from '../../lessons/lesson.ts'
-import { isAccepted, markAnswer, type Verdict } from '../../lessons/practice.ts'
+import { isAccepted, type Mark, markAnswer } from '../../lessons/practice.ts'
 import { runOthers } from '../../session/other-runs.ts'
 import type { RunHandle, RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -14,7 +14,7 @@ import { parseScenario } from './lesson-state.ts'
  * Returns null for an answer that is not checked, and until the run is known. That run is computed separately, because
  * the student may have changed the one on the page, or not have played it yet.
  */
-export function useVerdict(run: RunHandle, practice: Practice, result: PracticeResult): Verdict | null {
+export function useMark(run: RunHandle, practice: Practice, result: PracticeResult): Mark | null {
   const { check } = practice
   const [actual, setActual] = useState<number | boolean | null>(null)
   const [isLost, setLost] = useState(false)
@@ -33,28 +33,28 @@ export function useVerdict(run: RunHandle, practice: Practice, result: PracticeR
   return check && hasAnswer ? markAnswer(check, result, actual) : null
 }
 
-interface VerdictProps {
-  readonly verdict: Verdict | null
+interface MarkProps {
+  readonly mark: Mark | null
   /** Follows a wrong answer. */
   readonly hint: string | undefined
 }
 
-export function VerdictLine({ verdict, hint = '' }: VerdictProps) {
+export function MarkLine({ mark, hint = '' }: MarkProps) {
   const { lessons, steps } = useMessages()
-  const { verdicts, tooHigh, tooLow, practice } = lessons
+  const { marks, tooHigh, tooLow, practice } = lessons
   const withHint = (text: string): string => `✗ ${text}${steps.space}${hint}`
-  if (verdict === null) return <p className="note">{practice.checking}</p>
-  if (verdict === 'unchecked') return <p className="note">{practice.unchecked}</p>
-  const texts: Record<typeof verdict, string> = {
-    right: `✓ ${verdicts.right}`,
-    close: `✓ ${verdicts.close}`,
-    wrong: withHint(verdicts.wrong),
+  if (mark === null) return <p className="note">{practice.checking}</p>
+  if (mark === 'unchecked') return <p className="note">{practice.unchecked}</p>
+  const texts: Record<typeof mark, string> = {
+    right: `✓ ${marks.right}`,
+    close: `✓ ${marks.close}`,
+    wrong: withHint(marks.wrong),
     'too-high': withHint(tooHigh),
     'too-low': withHint(tooLow),
     unreadable: practice.needsNumber,
     unplayed: practice.needsRun,
   }
-  return <p className={isAccepted(verdict) ? 'lesson-happened' : 'lesson-reply'}>{texts[verdict]}</p>
+  return <p className={isAccepted(mark) ? 'lesson-happened' : 'lesson-reply'}>{texts[mark]}</p>
 }
 
 export function ModelAnswer({ text }: { readonly text: string | undefined }) {
@@ -83,14 +83,14 @@ interface SummaryProps extends RunProps {
 /** The exercise in a finished lesson's summary. A student who gave up on a wrong answer gets the right one here. */
 export function PracticeSummary({ run, practice, modelAnswer, result, version }: SummaryProps) {
   const messages = useMessages()
-  const verdict = useVerdict(run, practice, result)
-  const hasGivenUp = verdict !== null && !isAccepted(verdict)
+  const mark = useMark(run, practice, result)
+  const hasGivenUp = mark !== null && !isAccepted(mark)
   return (
     <>
       <p className="lesson-result">{describePractice(result, true, messages)}</p>
       <VersionNote version={version} />
-      {hasGivenUp && version === 'current' && verdict !== 'unreadable' && (
-        <p className="lesson-reply">{messages.lessons.verdicts.wrong}</p>
+      {hasGivenUp && version === 'current' && mark !== 'unreadable' && (
+        <p className="lesson-reply">{messages.lessons.marks.wrong}</p>
       )}
       {hasGivenUp && <ModelAnswer text={modelAnswer} />}
     </>

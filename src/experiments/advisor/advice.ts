@@ -10,7 +10,7 @@ import {
 import { type BlockResult, valuesByTrial } from '../sweep/block.ts'
 import { STEADY_ROUNDS } from '../sweep/measure.ts'
 import type { SweepPlan } from '../sweep/plan.ts'
-import { judgePairs, type Runs } from '../sweep/verdict.ts'
+import { judgePairs, type Runs } from '../sweep/sign-test.ts'
 import {
   type Candidate,
   CONDITION_RANGES,
@@ -58,11 +58,11 @@ export interface CandidateResult extends Candidate {
  * - `no-false-positives`: the current settings had none, and nothing speaks for a change.
  * - `no-better`: they had false positives, and so had every alternative.
  */
-type Verdict = 'fewer' | 'faster' | 'unclear' | 'no-false-positives' | 'no-better'
+type Conclusion = 'fewer' | 'faster' | 'unclear' | 'no-false-positives' | 'no-better'
 
 export interface Advice {
   readonly question: TimeoutQuestion
-  readonly verdict: Verdict
+  readonly verdict: Conclusion
   readonly current: CandidateResult
   /** The best of the other candidates; null until one has a run, or if it does the same as `current`. */
   readonly alternative: CandidateResult | null
@@ -122,7 +122,7 @@ function decide(
   current: CandidateResult,
   alternatives: readonly CandidateResult[],
   defaults: Settings,
-): { readonly verdict: Verdict; readonly best: CandidateResult | null } {
+): { readonly verdict: Conclusion; readonly best: CandidateResult | null } {
   const ranked = [...alternatives].sort(
     (a, b) =>
       a.falsePositives.mean - b.falsePositives.mean ||

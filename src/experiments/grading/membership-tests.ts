@@ -98,7 +98,7 @@ const restart: Test = (play, seed) => {
     const end = second + FAULT_SECONDS
     return withFaults(end, [kill(node, second), { at: ticksOf(end), kind: 'restart', node }])
   }
-  // Many protocols give the first seed a role of its own, so a verdict must not depend on drawing it.
+  // Many protocols give the first seed a role of its own, so the result must not depend on drawing it.
   expectSettled(play, outage(0, start))
   // After this long, a counter that restarts at 0 cannot overtake its old value before the run ends.
   expectSettled(play, outage(choose([4, 5], seed, 'restart victim'), start + 20))

@@ -185,7 +185,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   thisRun: 'this run',
   others: 'Grey: the same question, run with other random seeds.',
   youSaid: (answer: string): string => `You said ${answer}.`,
-  verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
+  marks: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
   marking: {
     estimate: 'An estimate counts if it is within 20% of the answer, or one slider step.',
     exact: 'In this question, only the nearest value counts.',

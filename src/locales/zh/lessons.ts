@@ -179,7 +179,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   thisRun: '本次运行',
   others: '灰色：换用其他随机种子运行的结果。',
   youSaid: (answer) => `你的预测：${answer}。`,
-  verdicts: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
+  marks: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
   marking: {
     estimate: '估计值与答案相差不超过 20% 或滑块的一格，就算对。',
     exact: '本题只有最接近的值才算对。',

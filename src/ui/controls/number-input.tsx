@@ -4,7 +4,7 @@ import { keepBeside } from '../overlays/floating.ts'
 import './number-input.css'
 
 /** What a text means. */
-export interface Verdict<T> {
+export interface Interpretation<T> {
   readonly value: T
   /** How the text was read, what is wrong with it, or a question. Empty if there is nothing to say. */
   readonly note: string
@@ -19,8 +19,8 @@ interface Props<T> extends InputAttributes {
   readonly value: T
   /** The plain text of `value`, shown unless the user is typing another. */
   readonly text: string
-  /** Judges what was typed, or `value` itself if null. */
-  judge(typed: string | null): Verdict<T>
+  /** Interprets what was typed, or `value` itself if null. */
+  interpret(typed: string | null): Interpretation<T>
   /** Returns the value that an arrow key leads to. */
   stepped?(direction: 1 | -1): T
   /** `typed` is null if the value came from a choice or an arrow key. */
@@ -28,13 +28,13 @@ interface Props<T> extends InputAttributes {
 }
 
 /** Keeps the text as typed while it has the focus or is invalid, and shows the plain value otherwise. */
-export function NumberInput<T>({ value, text, judge, stepped, change, ...attributes }: Props<T>) {
+export function NumberInput<T>({ value, text, interpret, stepped, change, ...attributes }: Props<T>) {
   const noteId = useId()
   const input = useRef<HTMLInputElement>(null)
   const box = useRef<HTMLSpanElement>(null)
   const [typed, setTyped] = useState<string | null>(null)
   const [previous, setPrevious] = useState(value)
-  const { value: meant, note, isInvalid, choices = [] } = judge(typed)
+  const { value: meant, note, isInvalid, choices = [] } = interpret(typed)
   if (!Object.is(value, previous)) {
     setPrevious(value)
     // Something else set the value, such as a preset.
@@ -50,7 +50,7 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
     if (note === '' || !input.current || !box.current) return
     return keepBeside(input.current, box.current, 'bottom-start')
   }, [note, isInvalid])
-  const verdict = isInvalid ? 'wrong' : 'reads'
+  const noteClass = isInvalid ? 'wrong' : 'reads'
   return (
     <span className="number-input">
       <input
@@ -64,7 +64,7 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
         aria-describedby={`${noteId} ${attributes['aria-describedby'] ?? ''}`.trim()}
         onChange={({ target }) => {
           setTyped(target.value)
-          change(judge(target.value).value, target.value)
+          change(interpret(target.value).value, target.value)
         }}
         onBlur={() => isInvalid || setTyped(null)}
         onKeyDown={(event) => {
@@ -83,7 +83,7 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
       />
       <span ref={box} id={noteId} className="floating number-note" aria-live="polite">
         {note !== '' && (
-          <span className={choices.length > 0 ? 'asks' : verdict}>
+          <span className={choices.length > 0 ? 'asks' : noteClass}>
             <span>{note}</span>
             {choices.map((choice) => (
               <button key={choice.label} type="button" onClick={() => set(choice.value)}>

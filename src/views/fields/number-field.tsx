@@ -4,7 +4,7 @@ import { formatRounds, nearestTick } from '../../model/rounds-input.ts'
 import { parseNumberList } from '../../sim/core/input/number-list.ts'
 import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/input/number-text.ts'
 import { smallestStep } from '../../sim/core/math/decimals.ts'
-import { type InputAttributes, NumberInput, type Verdict } from '../../ui/controls/number-input.tsx'
+import { type InputAttributes, type Interpretation, NumberInput } from '../../ui/controls/number-input.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { shownSize } from './shown-units.ts'
 
@@ -32,7 +32,7 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
   const size = shownSize(spec)
   const rounded = (number: number): number => (ticksPerRound ? Number(formatRounds(number)) : number)
   const plain = (number: number): string => String(rounded(number) / size)
-  const judge = (typed: string | null): Verdict<number> => {
+  const interpret = (typed: string | null): Interpretation<number> => {
     const reading: Reading<number> = typed === null ? { kind: 'value', value } : parseNumber(typed, spec)
     if (typed === null ? Number.isNaN(value) : optional && reading.kind === 'empty')
       return { value: Number.NaN, note: '', isInvalid: false }
@@ -67,7 +67,7 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
       {...attributes}
       value={value}
       text={Number.isNaN(value) ? '' : plain(value)}
-      judge={judge}
+      interpret={interpret}
       stepped={(direction) => {
         // A whole second would be too coarse for a round or a probe.
         const step = spec.bareUnit === 's' ? STEP_MS : size
@@ -93,7 +93,7 @@ export function NumberListField({ spec, value, change, ...attributes }: ListProp
   const t = useMessages()
   const textOf = (list: string): string =>
     list.replace(/\S+/g, (one) => String(Number(one) / shownSize(spec)))
-  const judge = (typed: string | null): Verdict<string> => {
+  const interpret = (typed: string | null): Interpretation<string> => {
     if (typed === null) return { value, note: '', isInvalid: false }
     const reading = parseNumberList(typed, spec)
     if (reading.kind !== 'value') {
@@ -115,7 +115,7 @@ export function NumberListField({ spec, value, change, ...attributes }: ListProp
       {...attributes}
       value={value}
       text={textOf(value)}
-      judge={judge}
+      interpret={interpret}
       change={(next) => change(next)}
     />
   )

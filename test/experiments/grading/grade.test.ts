@@ -3,8 +3,8 @@ import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
 import { STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { gradeWithoutFigures } from '../../support/lab-tests.ts'
 import { scenarioOf } from '../../support/play.ts'
-import { gradeWithoutFigures } from '../../support/verdicts.ts'
 import { STORM, submission, WORKS } from './submissions.ts'
 
 vi.setConfig({ testTimeout: TIMEOUT_MS })

@@ -12,9 +12,9 @@ import { en } from '../../../src/locales/en.ts'
 import { THREAD_BUDGET } from '../../../src/sim/engine/memory-budget.ts'
 import { SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
+import { gradeWithoutFigures } from '../../support/lab-tests.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { atNight } from '../../support/sample.ts'
-import { gradeWithoutFigures } from '../../support/verdicts.ts'
 import { submission } from './submissions.ts'
 
 vi.setConfig({ testTimeout: 4 * TIMEOUT_MS })

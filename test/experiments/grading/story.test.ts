@@ -16,9 +16,9 @@ import { SKELETON_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { actsOf } from '../../../src/sim/trace/queries/acts.ts'
 import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { gradeWithoutFigures } from '../../support/lab-tests.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { slowShare } from '../../support/sample.ts'
-import { gradeWithoutFigures } from '../../support/verdicts.ts'
 import { submission } from './submissions.ts'
 
 vi.setConfig({ testTimeout: 4 * TIMEOUT_MS })

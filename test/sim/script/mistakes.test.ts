@@ -13,8 +13,8 @@ import { lineAndColumn } from '../../../src/sim/script/script-error.ts'
 import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { diagnosticsOf, inChinese } from '../../support/diagnostics.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
+import { gradeWithoutFigures } from '../../support/lab-tests.ts'
 import { scenarioOf } from '../../support/play.ts'
-import { gradeWithoutFigures } from '../../support/verdicts.ts'
 
 /** Reads a model-written script in the style of a student's. */
 const sample = (name: string): string => readFileSync(`test/sim/script/samples/${name}.txt`, 'utf8')

@@ -11,7 +11,7 @@ import { customLessonFragment } from './custom-lesson.ts'
 const SHORTENED_PRESETS = ['pekko', 'cassandra', 'chitchat']
 
 /**
- * Returns the fragment for a lesson file. It holds the clean form, or the lesson as written if that has a slip, which
+ * Returns the fragment for a lesson file. It holds the clean form, or the lesson as written if that has an error, which
  * the lesson's panel then finds in the address. The `rules` key and bare ticks under a φ preset once counted as slips.
  */
 export function lessonFileFragment({ lesson, written, warnings }: ContentOf<'lesson'>): string {

@@ -14,7 +14,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import type { GuessProps } from './guess-props.ts'
 import './guess.css'
 
-/** The chart is lower once the run is over, to leave room for the verdict. A small phone has little below the picture. */
+/** The chart is lower once the run is over, to leave room for the feedback. A small phone has little below the picture. */
 const HEIGHTS_PX = { wide: { before: 250, after: 200 }, phone: { before: 170, after: 110 } }
 
 export function CurveGuess({ form, texts, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
@@ -78,7 +78,9 @@ export function CurveGuess({ form, texts, guess, truth, isOver, others, change }
   return (
     <div className="curve-guess" ref={ref}>
       {change && <p className="hint">{t.help}</p>}
-      {isOver && guess && truth && <CurveVerdict form={form} guess={guess} truth={truth} hint={texts.hint} />}
+      {isOver && guess && truth && (
+        <CurveFeedback form={form} guess={guess} truth={truth} hint={texts.hint} />
+      )}
       <div className="curve-chart" style={{ minHeight: height }}>
         {width > 0 &&
           (change ? (
@@ -110,7 +112,7 @@ const JUDGED_SHARES = [0.5, 0.9]
 /** A finger cannot draw more exactly than this share of the axis. */
 const TOLERANCE = 0.08
 
-interface VerdictProps {
+interface FeedbackProps {
   readonly form: CurveForm
   readonly guess: Answer
   readonly truth: Answer
@@ -118,7 +120,7 @@ interface VerdictProps {
 }
 
 /** Names the first place in which the student's curve is far from the run's. */
-function CurveVerdict({ form, guess, truth, hint }: VerdictProps) {
+function CurveFeedback({ form, guess, truth, hint }: FeedbackProps) {
   const { curve: t } = useMessages().lessons
   const marks = JUDGED_SHARES.map((share) => {
     const nodes = Math.ceil(share * Math.max(...truth))
@@ -131,7 +133,7 @@ function CurveVerdict({ form, guess, truth, hint }: VerdictProps) {
   )
   return (
     <>
-      <output className="curve-verdict">
+      <output className="curve-feedback">
         {miss ? t.differs(miss.nodes, miss.guessed, miss.actual) : t.close}
       </output>
       {miss && hint && <p className="lesson-reply">{hint}</p>}

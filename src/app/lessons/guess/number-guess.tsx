@@ -17,18 +17,16 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   const [value] = guess ?? []
   const happened = truth?.[0]
   const isMarked = isOver && value !== undefined && happened !== undefined
-  const verdict = isMarked
-    ? verdictOf(value, happened, toleranceOf(happened, step, isEstimate), lessons.units[unit])
+  const mark = isMarked
+    ? markOf(value, happened, toleranceOf(happened, step, isEstimate), lessons.units[unit])
     : null
   const mistake =
-    isMarked && verdict === 'wrong'
+    isMarked && mark === 'wrong'
       ? (texts.mistakes?.[mistakes.findIndex((range) => isWithin(value, range))] ?? texts.hint)
       : undefined
   const direction = isMarked && value > happened ? lessons.tooHigh : lessons.tooLow
   const [minimum, maximum] =
-    isMarked && verdict === 'wrong'
-      ? rangeAround(happened, value, others, form)
-      : [form.minimum, form.maximum]
+    isMarked && mark === 'wrong' ? rangeAround(happened, value, others, form) : [form.minimum, form.maximum]
   const label = (number: string): string => (change ? number : lessons.youSaid(number))
   const shareOf = (number: number): number =>
     (Math.min(Math.max(number, minimum), maximum) - minimum) / (maximum - minimum)
@@ -48,11 +46,11 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
           aria-hidden={change ? true : undefined}
         >
           {value === undefined ? lessons.unset : label(lessons.units[unit](value))}
-          {verdict && steps.space + (verdict === 'wrong' ? direction : lessons.verdicts[verdict])}
+          {mark && steps.space + (mark === 'wrong' ? direction : lessons.marks[mark])}
         </output>
       )}
       {mistake && <p className="lesson-reply">{mistake}</p>}
-      {verdict !== null && verdict !== 'right' && (
+      {mark !== null && mark !== 'right' && (
         <p className="note lesson-marking">{isEstimate ? lessons.marking.estimate : lessons.marking.exact}</p>
       )}
       {isOver && happened !== undefined && texts.happened === '' && (
@@ -115,7 +113,7 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
 }
 
 /** Marks a guess as the exported quiz does. One that reads like the displayed answer is right, and not just close. */
-function verdictOf(guess: number, answer: number, tolerance: number, format: (value: number) => string) {
+function markOf(guess: number, answer: number, tolerance: number, format: (value: number) => string) {
   if (Math.abs(guess - answer) > tolerance) return 'wrong'
   return format(guess) === format(answer) ? 'right' : 'close'
 }

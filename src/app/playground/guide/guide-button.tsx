@@ -1,6 +1,6 @@
 import './guide-action.css'
 import type { ReactNode } from 'react'
-import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
+import { ignoreSecondClick } from '../../../ui/controls/double-click.ts'
 
 interface Props {
   readonly children: ReactNode

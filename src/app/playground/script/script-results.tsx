@@ -24,11 +24,11 @@ import type { ScriptTests } from './use-script-tests.ts'
 /** Everything that follows the summary. */
 export function ScriptResults({ run, tests }: { readonly run: RunHandle; readonly tests: ScriptTests }) {
   const { ownText } = useMessages()
-  const { bench, grade, verdict, diagnostic, isLost, isOutOfDate } = tests
+  const { bench, grade, check, diagnostic, isLost, isOutOfDate } = tests
   return (
     <>
       {grade && <GradeResults run={run} grade={grade} tests={tests} />}
-      {verdict && <Violations run={run} verdict={verdict} tests={tests} />}
+      {check && <Violations run={run} check={check} tests={tests} />}
       {!grade && <BackButton tests={tests} />}
       {grade?.figures && !isOutOfDate && bench !== SAVED_FAILURE && <FigureTable figures={grade.figures} />}
       {diagnostic && <CannotRun diagnostic={diagnostic} />}
@@ -47,12 +47,11 @@ export function TestSummary({ tests }: { readonly tests: ScriptTests }) {
 }
 
 function summaryOf(
-  { grade, verdict, isTesting, isOutOfDate }: ScriptTests,
+  { grade, check, isTesting, isOutOfDate }: ScriptTests,
   ownText: Messages['ownText'],
 ): string | null {
   if (isOutOfDate) return ownText.grading.outOfDate
-  if (verdict)
-    return verdict.isOver ? ownText.over(verdict.broken.length, verdict.runs) : ownText.trying(verdict.runs)
+  if (check) return check.isOver ? ownText.over(check.broken.length, check.runs) : ownText.trying(check.runs)
   if (isTesting) return ownText.grading.running
   if (!grade) return null
   const passed = grade.tests.filter(({ status }) => status === 'passed')
@@ -61,12 +60,12 @@ function summaryOf(
 
 interface Props {
   readonly run: RunHandle
-  readonly verdict: ScriptCheckResult
+  readonly check: ScriptCheckResult
   readonly tests: ScriptTests
 }
 
 /** Lists the violated invariants, each with a button that opens a counterexample. */
-function Violations({ run, verdict: { runs, broken, isOver }, tests: { bench, visit } }: Props) {
+function Violations({ run, check: { runs, broken, isOver }, tests: { bench, visit } }: Props) {
   const page = usePage()
   const { ownText } = useMessages()
   const smallest = isOver ? broken.toSorted(bySize)[0] : undefined

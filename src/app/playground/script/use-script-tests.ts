@@ -19,7 +19,7 @@ export interface ScriptTests {
   /** The results so far of a task or a protocol of its own. */
   readonly grade: Grade | null
   /** The results so far of an edited listing. */
-  readonly verdict: ScriptCheckResult | null
+  readonly check: ScriptCheckResult | null
   readonly selected: string | null
   readonly isTesting: boolean
   /** Whether the script or its settings have changed since they were tested. */
@@ -61,12 +61,12 @@ export function readScriptTests(run: RunHandle, { lab, editor, state }: Stores, 
   const outcome = isChanged && !isOutOfDate ? null : results?.outcome
   const shown = outcome === 'lost' ? null : outcome
   const grade = shown && 'tests' in shown ? { ...shown, passed: shown.passed && !isChanged } : null
-  const verdict = isRunning && shown && 'broken' in shown ? shown : null
-  const isPending = outcome === null || verdict?.isOver === false || grade?.tests.at(-1)?.status === 'pending'
+  const check = isRunning && shown && 'broken' in shown ? shown : null
+  const isPending = outcome === null || check?.isOver === false || grade?.tests.at(-1)?.status === 'pending'
   return {
     bench,
     grade,
-    verdict,
+    check,
     selected: results?.selected ?? null,
     isTesting: isRunning && isPending && !isChanged,
     isOutOfDate,

@@ -1,4 +1,4 @@
-/** Applies a membership update by carrying out the verdict of the precedence table. */
+/** Applies a membership update by carrying out the action in the precedence table. */
 
 import type { Env } from '../../core/protocol.ts'
 import { durationTicks } from '../../core/time/clock.ts'
@@ -7,7 +7,7 @@ import { at, put } from './by-member.ts'
 import { suspicionBounds } from './limits.ts'
 import { dropFromOrder, setStatus } from './member-list.ts'
 import { markNameless, nameHolder, setNameHolder } from './name-conflicts.ts'
-import { type HeldState, type IncarnationAge, updateVerdict } from './precedence.ts'
+import { type HeldState, type IncarnationAge, updateAction } from './precedence.ts'
 import { refute } from './refutation.ts'
 import { applyLeaveIntent, markLeftIfIntended, startConflictQuery } from './serf.ts'
 import type { SwimSettings } from './settings.ts'
@@ -36,7 +36,7 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
   }
   // The member has returned since this confirm.
   if (word === 'dead' && incarnation < at(state.readmissions, member)) return
-  switch (updateVerdict(settings, word, heldStateOf(state, member, env), ageOf(state, update))) {
+  switch (updateAction(settings, word, heldStateOf(state, member, env), ageOf(state, update))) {
     case 'ignore':
       return
     case 'refute':

@@ -1,5 +1,5 @@
 /**
- * The precedence of SWIM updates, as one table per dialect. The verdict depends on the update's type, the
+ * The precedence of SWIM updates, as one table per dialect. The action depends on the update's type, the
  * locally held state, and whether the update's incarnation is older, the same or newer.
  */
 import type { SwimSettings } from './settings.ts'
@@ -13,7 +13,7 @@ export type UpdateType = 'alive' | 'suspect' | 'dead'
 export type HeldState = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'self' | 'leaving' | 'gone'
 
 /** What to do with an update. All but ignoring, refuting and conflicts disseminate it. */
-export type UpdateVerdict =
+export type UpdateAction =
   | 'ignore'
   /** Add an unlisted member. */
   | 'add'
@@ -34,13 +34,13 @@ export type UpdateVerdict =
   /** Refute, unless the update matches what the member announces itself. */
   | 'dispute'
 
-type Verdicts = readonly [older: UpdateVerdict, same: UpdateVerdict, newer: UpdateVerdict]
+type Actions = readonly [older: UpdateAction, same: UpdateAction, newer: UpdateAction]
 
 /** An exhaustive table. The last column is for an alive from a different address. */
 interface PrecedenceTable {
-  readonly alive: Readonly<Record<HeldState, readonly [...Verdicts, elsewhere: UpdateVerdict]>>
-  readonly suspect: Readonly<Record<HeldState, Verdicts>>
-  readonly dead: Readonly<Record<HeldState, Verdicts>>
+  readonly alive: Readonly<Record<HeldState, readonly [...Actions, elsewhere: UpdateAction]>>
+  readonly suspect: Readonly<Record<HeldState, Actions>>
+  readonly dead: Readonly<Record<HeldState, Actions>>
 }
 
 /**
@@ -50,15 +50,15 @@ export type IncarnationAge = 'older' | 'same' | 'newer' | 'elsewhere'
 
 const COLUMNS: Readonly<Record<IncarnationAge, number>> = { older: 0, same: 1, newer: 2, elsewhere: 3 }
 
-/** Looks up the verdict in the dialect's table. */
-export function updateVerdict(
+/** Looks up the action in the dialect's table. */
+export function updateAction(
   { dialect }: Pick<SwimSettings, 'dialect'>,
   word: UpdateType,
   held: HeldState,
   age: IncarnationAge,
-): UpdateVerdict {
+): UpdateAction {
   const order = dialect === 'paper' ? paperPrecedence : memberlistPrecedence
-  return order[word][held][COLUMNS[age]] as UpdateVerdict
+  return order[word][held][COLUMNS[age]] as UpdateAction
 }
 
 // The paper's precedence (Das, Gupta and Motivala 2002, section 4.2). Alive needs a newer incarnation;

@@ -25,10 +25,10 @@ import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'
 import { hasStoredEdit, savedCode } from '../../../../src/views/code/editor/run-draft.ts'
 import { submission } from '../../../experiments/grading/submissions.ts'
 import { IS_FULL, someOf, TIMEOUT_MS } from '../../../support/cases.ts'
+import { gradeWithoutFigures } from '../../../support/lab-tests.ts'
 import { openFile, openLocalRun } from '../../../support/open-run.ts'
 import { openPage } from '../../../support/page.ts'
 import { scenarioOf } from '../../../support/play.ts'
-import { gradeWithoutFigures } from '../../../support/verdicts.ts'
 
 vi.setConfig({ testTimeout: 4 * TIMEOUT_MS })
 

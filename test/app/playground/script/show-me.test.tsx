@@ -17,11 +17,11 @@ import * as calls from '../../../../src/views/code/editor/step/use-call.ts'
 import { useDebugger } from '../../../../src/views/code/editor/step/use-shown-step.ts'
 import { submission } from '../../../experiments/grading/submissions.ts'
 import { slowTest } from '../../../support/cases.ts'
+import { gradeWithoutFigures } from '../../../support/lab-tests.ts'
 import { openLocalRun } from '../../../support/open-run.ts'
 import { openPage } from '../../../support/page.ts'
 import { markupOf, textsIn } from '../../../support/page-text/render.tsx'
 import { scenarioOf } from '../../../support/play.ts'
-import { gradeWithoutFigures } from '../../../support/verdicts.ts'
 
 beforeEach(() => {
   for (const name of ['localStorage', 'sessionStorage']) {

@@ -7,7 +7,7 @@ import { lastCall } from '../../../../../src/sim/trace/queries/handler-calls.ts'
 import { decidingStep, isAllOnLine } from '../../../../../src/views/code/editor/step/line-marks.ts'
 import { submission } from '../../../../experiments/grading/submissions.ts'
 import { slowTest } from '../../../../support/cases.ts'
-import { gradeWithoutFigures } from '../../../../support/verdicts.ts'
+import { gradeWithoutFigures } from '../../../../support/lab-tests.ts'
 import { explainCall, traceOf } from './explain.ts'
 
 function showMe(name: string, failedTest: string) {

@@ -1,7 +1,7 @@
 /** The sign test of paired runs: its arithmetic, and how often it is right about simulated clusters. */
 import { expect, test } from 'vitest'
 import { toBlockResult } from '../../../src/experiments/sweep/block.ts'
-import { isClear, judgeCells, judgePairs } from '../../../src/experiments/sweep/verdict.ts'
+import { isClear, judgeCells, judgePairs } from '../../../src/experiments/sweep/sign-test.ts'
 import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { planOf, sweep } from '../../support/sweep.ts'
 import BURSTS from './plans/bursts.json'
@@ -92,14 +92,14 @@ test('it rarely claims a difference between two seeds of one cluster', { timeout
     [SMALL_LOSS, ['allKnow']],
     [BURSTS, ['falsePositives', 'falseAlarms', 'bytes']],
   ] as const
-  const verdicts = cases.flatMap(([plan, outcomes]) =>
+  const signTests = cases.flatMap(([plan, outcomes]) =>
     Array.from({ length: share(80, 4) }, (_, at) => {
       const results = sweep({ ...plan, trials: 20, across: { name: 'seed', values: [2 * at, 2 * at + 1] } })
       return outcomes.map((outcome) => judgeCells(results, outcome, 0, 1))
     }).flat(),
   )
-  expect(verdicts.filter(({ lower, higher }) => lower + higher >= 6).length).toBeGreaterThan(
-    verdicts.length / 2,
+  expect(signTests.filter(({ lower, higher }) => lower + higher >= 6).length).toBeGreaterThan(
+    signTests.length / 2,
   )
-  expect(verdicts.filter(isClear).length / verdicts.length).toBeLessThanOrEqual(0.05)
+  expect(signTests.filter(isClear).length / verdicts.length).toBeLessThanOrEqual(0.05)
 })

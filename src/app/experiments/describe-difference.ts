@@ -1,7 +1,6 @@
 /** Says which of two cells or lines is ahead, and in how many pairs of runs. */
 import type { BlockResult } from '../../experiments/sweep/block.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import type { Row } from '../../experiments/sweep/table.ts'
 import {
   comparedCells,
   isClear,
@@ -10,8 +9,9 @@ import {
   MIN_PAIRS,
   type Runs,
   runsOf,
-  type Verdict,
-} from '../../experiments/sweep/verdict.ts'
+  type SignTest,
+} from '../../experiments/sweep/sign-test.ts'
+import type { Row } from '../../experiments/sweep/table.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import { cellLabel, valuesLabel } from './axis-labels.ts'
@@ -26,35 +26,35 @@ interface Judged {
   readonly first: Row
   readonly second: Row
   readonly runs: readonly [Runs, Runs]
-  readonly verdict: Verdict
+  readonly test: SignTest
 }
 
-export interface VerdictText {
+export interface DifferenceText {
   readonly sentences: readonly string[]
   /** Otherwise the sentences need the outcome's name before them. */
   readonly namesOutcome: boolean
 }
 
 /** Describes the outcome of `rows`, of which there is one per cell. A plan that compares nothing gets no sentence. */
-export function describeVerdict(results: Results, rows: readonly Row[], t: Messages): VerdictText {
+export function describeDifference(results: Results, rows: readonly Row[], t: Messages): DifferenceText {
   const { plan } = results
   const text = findingsIn(t)
   const points = comparedCells(plan).flatMap(([one, other]): Judged[] => {
     const [first, second] = [rows[one], rows[other]]
     if (!first?.trials || !second?.trials || first.happened + second.happened === 0) return []
     const runs = [runsOf(results, first.outcome, one), runsOf(results, first.outcome, other)] as const
-    return [{ first, second, runs, verdict: judgePairs(...runs) }]
+    return [{ first, second, runs, test: judgePairs(...runs) }]
   })
-  const unnamed = (...sentences: string[]): VerdictText => ({ sentences, namesOutcome: false })
+  const unnamed = (...sentences: string[]): DifferenceText => ({ sentences, namesOutcome: false })
   const [point] = points
   if (!point) return unnamed()
-  if (points.some(({ verdict }) => verdict.kind === 'too-few-runs')) return unnamed(text.tooFew(MIN_PAIRS))
-  if (points.every(({ verdict }) => verdict.lower + verdict.higher === 0))
-    return unnamed(text.allEqual(points.length * point.verdict.pairs))
-  const clear = points.filter(({ verdict }) => isClear(verdict))
+  if (points.some(({ test }) => test.kind === 'too-few-runs')) return unnamed(text.tooFew(MIN_PAIRS))
+  if (points.every(({ test }) => test.lower + test.higher === 0))
+    return unnamed(text.allEqual(points.length * point.test.pairs))
+  const clear = points.filter(({ test }) => isClear(test))
   const slight = clear.length > 0 && clear.every(({ runs }) => isSlight(...runs)) ? [text.slight] : []
   if (plan.cells.length === 2) {
-    const { lower, higher, pairs } = point.verdict
+    const { lower, higher, pairs } = point.test
     if (lower === higher) return unnamed(text.even(lower, pairs), ...describeFinished(plan, point, t))
     return { sentences: [...slight, ...describeCells(results, point, t)], namesOutcome: true }
   }
@@ -65,8 +65,8 @@ export function describeVerdict(results: Results, rows: readonly Row[], t: Messa
 
 function describeCells({ plan }: Results, judged: Judged, t: Messages): readonly string[] {
   const text = findingsIn(t)
-  const { first, second, verdict } = judged
-  const { lower, higher, pairs } = verdict
+  const { first, second, test } = judged
+  const { lower, higher, pairs } = test
   // A side whose runs never finish is not "later", so the sentence is about the side that is ahead.
   const isAboutFirst = higher > lower && second.happened < first.happened
   const isLower = lower > higher || isAboutFirst
@@ -81,22 +81,18 @@ function describeCells({ plan }: Results, judged: Judged, t: Messages): readonly
     text.tally(tally),
   )
   return [
-    ...(isClear(verdict) ? [] : [text.mayBeChance]),
+    ...(isClear(test) ? [] : [text.mayBeChance]),
     claim,
-    ...(isClear(verdict) && tally.agree < pairs ? [text.moreThanChance] : []),
+    ...(isClear(test) && tally.agree < pairs ? [text.moreThanChance] : []),
     ...describeFinished(plan, judged, t),
   ]
 }
 
 /** Says how many runs of each side finished, if that differs. */
-function describeFinished(
-  plan: SweepPlan,
-  { first, second, verdict }: Judged,
-  t: Messages,
-): readonly string[] {
+function describeFinished(plan: SweepPlan, { first, second, test }: Judged, t: Messages): readonly string[] {
   if (first.happened === second.happened) return []
   const finishedIn = (row: Row) => ({ count: row.happened, side: cellLabel(plan, row, t) })
-  return [findingsIn(t).finish(finishedIn(first), finishedIn(second), verdict.pairs)]
+  return [findingsIn(t).finish(finishedIn(first), finishedIn(second), test.pairs)]
 }
 
 /** The precision of the means that follow. */
@@ -107,7 +103,7 @@ function describeLines(plan: SweepPlan, clear: readonly Judged[], t: Messages): 
   const text = findingsIn(t)
   const { across, lines } = plan
   return (['lower', 'higher'] as const).flatMap((kind) => {
-    const points = clear.filter(({ verdict }) => verdict.kind === kind)
+    const points = clear.filter(({ test }) => test.kind === kind)
     const [point] = points
     if (!point || !lines) return []
     const places = points.map(({ second }) => second.across)
@@ -115,8 +111,8 @@ function describeLines(plan: SweepPlan, clear: readonly Judged[], t: Messages): 
       valuesLabel(plan, lines.name, lines.values.slice(1), t),
       claimOf(plan, points, t)(kind === 'lower', ''),
       text.tallyAt(
-        Math.min(...points.map(({ verdict }) => verdict[kind])),
-        point.verdict.pairs,
+        Math.min(...points.map(({ test }) => test[kind])),
+        point.test.pairs,
         places.length < across.values.length ? valuesLabel(plan, across.name, places, t) : '',
       ),
     )

@@ -12,7 +12,7 @@ const SIGNIFICANCE = 0.05
 export type Runs = readonly (number | null | undefined)[]
 
 /** How the second side's runs compare with the first's. `unclear` does not say that the two are equal. */
-export interface Verdict {
+export interface SignTest {
   readonly kind: 'lower' | 'higher' | 'unclear' | 'too-few-runs'
   readonly pairs: number
   /** The pairs in which the second run has the lower value, or is the only one to finish. */
@@ -32,7 +32,7 @@ function pairsOf(first: Runs, second: Runs): Pair[] {
 }
 
 /** Equal runs, and two unfinished ones, favour neither side. */
-export function judgePairs(first: Runs, second: Runs): Verdict {
+export function judgePairs(first: Runs, second: Runs): SignTest {
   let [pairs, lower, higher] = [0, 0, 0]
   for (const [one, other] of pairsOf(first, second)) {
     const [before, after] = [one ?? Number.POSITIVE_INFINITY, other ?? Number.POSITIVE_INFINITY]
@@ -42,12 +42,12 @@ export function judgePairs(first: Runs, second: Runs): Verdict {
   }
   const counts = { pairs, lower, higher }
   if (pairs < MIN_PAIRS) return { kind: 'too-few-runs', ...counts }
-  if (signTest(lower, higher) > SIGNIFICANCE) return { kind: 'unclear', ...counts }
+  if (pValue(lower, higher) > SIGNIFICANCE) return { kind: 'unclear', ...counts }
   return { kind: lower > higher ? 'lower' : 'higher', ...counts }
 }
 
 /** Whether the difference is more than chance. */
-export function isClear({ kind }: Verdict): boolean {
+export function isClear({ kind }: SignTest): boolean {
   return kind === 'lower' || kind === 'higher'
 }
 
@@ -72,7 +72,7 @@ interface Results {
 }
 
 /** Judges one outcome of two cells. */
-export function judgeCells(results: Results, outcome: string, first: number, second: number): Verdict {
+export function judgeCells(results: Results, outcome: string, first: number, second: number): SignTest {
   return judgePairs(runsOf(results, outcome, first), runsOf(results, outcome, second))
 }
 
@@ -94,7 +94,7 @@ export function comparedCells({ lines, cells }: SweepPlan): readonly (readonly [
 }
 
 /** Returns the probability that a fair coin splits its throws at least this unevenly. */
-function signTest(heads: number, tails: number): number {
+function pValue(heads: number, tails: number): number {
   const throws = heads + tails
   let [all, extreme] = [0, 0]
   // Binomial coefficients overflow from about a thousand throws, so each is taken relative to the middle one.
