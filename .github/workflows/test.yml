@@ -18,7 +18,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [20, 'lts/*']
+        node: [20, 'lts/*', latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
@@ -45,3 +45,23 @@ jobs:
       - run: npx vitest run
         env:
           TEST_SAMPLE: 0.1
+
+  # Installs the package as the manual says. The newest npm can be ahead of the one that comes with Node.
+  package:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { node: 20, npm: 10 }
+          - { node: latest, npm: latest }
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm install --global npm@${{ matrix.npm }}
+      - run: npm ci --engine-strict
+      - run: npx vitest run --mode full test/package

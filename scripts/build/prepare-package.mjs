@@ -17,7 +17,9 @@ const isOwnInstall =
 
 // npm sets this variable while it prepares a git dependency. Under --global it would link to its temporary clone and delete that.
 if (global === 'true' && process.env._PACOTE_NO_PREPARE_)
-  giveUp('npm cannot install this package globally from git. Run "npm pack URL", and install that tarball.')
+  giveUp(
+    'npm cannot install this package globally from git. Run "npm pack" in a clone, and install the tarball.',
+  )
 
 if (!isOwnInstall) {
   install()

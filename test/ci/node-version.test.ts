@@ -28,9 +28,16 @@ test.each(VERSIONS)('Node %s is stopped exactly if the bundler cannot run on it'
   expect(output).toEqual(canBuild ? [] : [expect.stringContaining(`this is Node ${node}`), 1])
 })
 
-test('the workflow tests the oldest supported Node and the newest LTS', () => {
+test('the workflow tests the oldest supported Node, the newest LTS and the newest release', () => {
   const { matrix } = parse(read('.github/workflows/test.yml')).jobs.test.strategy
-  expect(matrix.node).toEqual([minVersion(stated).major, 'lts/*'])
+  expect(matrix.node).toEqual([minVersion(stated).major, 'lts/*', 'latest'])
+})
+
+test('the workflow installs the package with the oldest npm in the manual, and with the newest', () => {
+  const { strategy, steps } = parse(read('.github/workflows/test.yml')).jobs.package
+  const oldest = Number(/npm (\d+) or later/.exec(read('docs/cli.md'))?.[1])
+  expect(strategy.matrix.include.map(({ npm }) => npm)).toEqual([oldest, 'latest'])
+  expect(steps.at(-1).run).toContain('test/package')
 })
 
 test('the published page is built on the newest LTS', () => {

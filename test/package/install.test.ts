@@ -1,4 +1,4 @@
-/** Installs the package into empty folders, from a tarball and from a git URL, and uses it there. */
+/** Installs the package into empty folders with the manual's commands, from a tarball and from git, and uses it there. */
 import { execFile, spawn } from 'node:child_process'
 import {
   cpSync,
@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
@@ -37,9 +37,19 @@ let tarball = ''
 async function run(cwd: string, program: string, ...args: string[]): Promise<string> {
   // On Windows npm and npx are batch files, which only a shell can start.
   const shell = process.platform === 'win32' && program.startsWith('np')
-  // Vitest's NODE_ENV would reach the builds.
-  const env = { ...process.env, NODE_ENV: undefined }
+  // Vitest's NODE_ENV would reach the builds. With `allow-git` set to npm 12's default, npm 11 is just as strict.
+  const env = { ...process.env, NODE_ENV: undefined, npm_config_allow_git: 'none' }
   return (await promisify(execFile)(program, args, { cwd, shell, env })).stdout
+}
+
+/** Returns the arguments of the manual's `npm install` command for a source. */
+function documentedArguments(source: string): string[] {
+  const commands = readFileSync(inProject('docs/cli.md'), 'utf8').match(/(?<=^ {4}npm )install .*/gm) ?? []
+  const command = commands.find((one) => one.includes(source))
+  if (command === undefined) throw new Error(`The manual has no command that installs ${source}.`)
+  return command
+    .split(' ')
+    .map((word) => word.replace('file:///path/to/checkout', pathToFileURL(repository).href))
 }
 
 async function openBrowser() {
@@ -74,8 +84,8 @@ test('the tarball passes publint', async () => {
 })
 
 describe.each([
-  ['tarball', () => tarball],
-  ['git', () => `git+${pathToFileURL(repository)}`],
+  ['tarball', () => `./${basename(tarball)}`],
+  ['git', () => 'git+file:'],
 ])('installed from %s', (name, source) => {
   const folder = join(base, name)
   const installed = join(folder, 'node_modules/gossip-playground')
@@ -87,16 +97,9 @@ describe.each([
     mkdirSync(folder)
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
     writeFileSync(join(folder, 'scenario.json'), JSON.stringify(SCENARIO))
-    await run(
-      folder,
-      'npm',
-      'install',
-      '--engine-strict',
-      '--prefer-offline',
-      '--no-audit',
-      '--no-fund',
-      source(),
-    )
+    cpSync(tarball, join(folder, basename(tarball)))
+    const options = ['--engine-strict', '--prefer-offline', '--no-audit', '--no-fund']
+    await run(folder, 'npm', ...documentedArguments(source()), ...options)
   }, INSTALL_TIMEOUT_MS)
 
   test('holds only built files, types and docs, and brings no build tools', () => {
@@ -120,7 +123,7 @@ describe.each([
     expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual(JSON.parse(await command('schema', 'plan')))
   })
 
-  detailTest("run gives the checkout's report, on one thread and on two", async () => {
+  test("run gives the checkout's report, on one thread and on two", async () => {
     for (const shards of ['1', '2'])
       expect(JSON.parse(await command('run', 'scenario.json', '--rounds', '20', '--shards', shards))).toEqual(
         expected,
