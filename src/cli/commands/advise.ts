@@ -12,6 +12,7 @@ import {
 import { defaultSettings, SYSTEMS } from '../../experiments/advisor/systems.ts'
 import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
 import { readPlan } from '../../experiments/sweep/plan.ts'
+import { MIN_PAIRS } from '../../experiments/sweep/sign-test.ts'
 import { decodeText } from '../../formats/encoding.ts'
 import {
   type Answer,
@@ -57,7 +58,10 @@ export function adviseCommand(context: Context): Command {
     optionFor(number(name, { ...CONDITION_RANGES[name], default: DEFAULT_QUESTION[name] }), description)
   return new Command('advise')
     .summary('recommend a timeout for a real configuration')
-    .description("Compare a system's current gossip settings with a few alternatives, and recommend one.")
+    .description(
+      "Compare a system's current gossip settings with a few alternatives, and recommend one. " +
+        `With fewer than ${MIN_PAIRS} trials, no change is recommended.`,
+    )
     .argument('[file]', 'a configuration, or - for standard input (default: the defaults of --system)')
     .addOption(
       new Option('--system <name>', 'the system, if not the one detected').choices(
