@@ -122,7 +122,7 @@ test.each([
     await drawAt(run, tick)
     const { messages, calls, cluster, level } = (await drawGraph(run)).input
     const isShown = (member) => level === 'table' || member === cluster.focus
-    const full = messages.filter(({ isSpare }) => !isSpare)
+    const full = messages.filter(({ isRedundant }) => !isRedundant)
     for (const { rows } of full)
       expect(rows().some(({ member, isNew }) => isNew && isShown(member))).toBe(true)
     // A message that is sent later may overtake one of these, but no other message in flight brings anything.
@@ -142,7 +142,7 @@ test('during playback, the graph draws one call per link when relay sends too ma
   await drawAt(run, 60)
   const { input } = drawCluster(run, { ...readTracedCluster(run, en), motion: 'playing' })
   expect(input.calls).toHaveLength(12 * 11)
-  expect(input.messages.some(({ isSpare }) => isSpare)).toBe(false)
+  expect(input.messages.some(({ isRedundant }) => isRedundant)).toBe(false)
 })
 
 test('with relay, Next step passes over lists that bring nothing, unless its box is cleared', async () => {

@@ -16,7 +16,7 @@ export const SCREENS = {
 
 export function viewportOf(view = {}) {
   const { area, textScale, zoom = NO_ZOOM } = { ...SCREENS.laptop, ...view }
-  return { size: area, room: { x: 0, y: 0, ...area }, textScale, zoom }
+  return { size: area, plotArea: { x: 0, y: 0, ...area }, textScale, zoom }
 }
 
 /** Draws a cluster at rest. With a `stage` of its own, the caller keeps the layout's history. */

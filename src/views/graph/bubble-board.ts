@@ -33,7 +33,7 @@ export interface Board {
 /** How far a bubble may move sideways to find room, as a share of its width. */
 export const SHIFTS = [0, 0.2, -0.2, 0.4, -0.4]
 
-const MIN_ROOMY = { width: 560, height: 260 }
+const MIN_REGULAR_AREA = { width: 560, height: 260 }
 
 /** The room for a shared bubble with two lines, which also reaches into the nodes' margin. */
 const BAND_HEIGHT = 32
@@ -41,14 +41,14 @@ const BAND_HEIGHT = 32
 const SIDE_MARGIN = 0.06
 
 /** A crowd has no cards whose room its bubbles could take, so this sets some aside. It returns the same object each time. */
-export const withBubbleRoom = perObject((viewport: Viewport): Viewport => {
-  const { room, tools = [], textScale } = viewport
-  const band = { ...room, height: Math.min(BAND_HEIGHT * textScale, room.height / 8) }
+export const withBubbleMargins = perObject((viewport: Viewport): Viewport => {
+  const { plotArea, tools = [], textScale } = viewport
+  const band = { ...plotArea, height: Math.min(BAND_HEIGHT * textScale, plotArea.height / 8) }
   const toolEnds = tools.filter((tool) => overlaps(tool, band)).map((tool) => tool.y + tool.height)
-  const y = Math.max(room.y, ...toolEnds) + band.height
-  const margin = room.width > room.height ? SIDE_MARGIN * room.width : 0
-  const [width, height] = [room.width - 2 * margin, room.y + room.height - y]
-  return { ...viewport, room: { x: room.x + margin, y, width, height } }
+  const y = Math.max(plotArea.y, ...toolEnds) + band.height
+  const margin = plotArea.width > plotArea.height ? SIDE_MARGIN * plotArea.width : 0
+  const [width, height] = [plotArea.width - 2 * margin, plotArea.y + plotArea.height - y]
+  return { ...viewport, plotArea: { x: plotArea.x + margin, y, width, height } }
 })
 
 /** A bubble that crossed a wall would seem to speak for both sides. */
@@ -57,7 +57,7 @@ function pointsOfWall({ ends: [x1 = 0, y1 = 0, x2 = 0, y2 = 0] }: Wall): Box[] {
 }
 
 export function createBoard(input: SceneInput, covered: readonly Box[]): Board {
-  const { tools = [], room, size, textScale } = input.viewport
+  const { tools = [], plotArea, size, textScale } = input.viewport
   const positions = input.layout.positions.map((position) => project(input.projection, position))
   return {
     input,
@@ -65,8 +65,10 @@ export function createBoard(input: SceneInput, covered: readonly Box[]): Board {
     // A bubble that touched another node could be taken for that node's. A crowd has no room to spare.
     bodies: positions.map((position) => squareAt(position, input.radius + (isCrowd(input.cluster) ? 0 : 3))),
     taken: [...covered, ...tools, ...input.walls.flatMap(pointsOfWall)],
-    area: { x: 0, y: 0, width: size.width, height: room.y + room.height },
+    area: { x: 0, y: 0, width: size.width, height: plotArea.y + plotArea.height },
     scale: textScale,
-    isCompact: room.width < MIN_ROOMY.width * textScale || room.height < MIN_ROOMY.height * textScale,
+    isCompact:
+      plotArea.width < MIN_REGULAR_AREA.width * textScale ||
+      plotArea.height < MIN_REGULAR_AREA.height * textScale,
   }
 }

@@ -90,7 +90,7 @@ export function wordBubble(lines: readonly TextLine[], belief: number, style: Te
 }
 
 const CLAIM_STYLES = {
-  roomy: { claim: 13.5, reason: 11.5, lineHeight: 15.5, padding: { x: 8, y: 3 } },
+  regular: { claim: 13.5, reason: 11.5, lineHeight: 15.5, padding: { x: 8, y: 3 } },
   compact: { claim: 11, reason: 10, lineHeight: 12, padding: { x: 4, y: 2 } },
 }
 
@@ -111,7 +111,7 @@ export function claimBubble(
   style: ClaimStyle,
 ): Balloon {
   const { scale, isCompact, maxWidth = Number.POSITIVE_INFINITY, indent } = style
-  const sizes = CLAIM_STYLES[isCompact ? 'compact' : 'roomy']
+  const sizes = CLAIM_STYLES[isCompact ? 'compact' : 'regular']
   const width = maxWidth / scale - 2 * sizes.padding.x - (indent ?? 0)
   const lines = [
     // `wrapText` measures thinner letters than bold ones.

@@ -50,7 +50,7 @@ export function hidesNode(input: SceneInput, card: Box): boolean {
 
 /** Moves a card from the `wanted` box to the nearest place in the room that covers as little as possible. */
 export function clearPlace(input: SceneInput, wanted: Box, { involved, texts, arrow = [] }: Obstacles): Box {
-  const { room, tools = [] } = input.viewport
+  const { plotArea, tools = [] } = input.viewport
   const obstacles = [
     ...involved.map((node) => ({ box: bodyBox(input, node, RING_REACH), cost: COSTS.involved })),
     ...tools.map((box) => ({ box, cost: COSTS.tool })),
@@ -64,9 +64,9 @@ export function clearPlace(input: SceneInput, wanted: Box, { involved, texts, ar
       box[axis] - wanted[length] - GAP,
       box[axis] + box[length] + GAP,
     ])
-    const last = room[axis] + room[length] - wanted[length] - 1
-    const inRoom = [wanted[axis], ...beside].map((at) => clamp(at, room[axis] + 1, last))
-    return sort(new Set(inRoom), (at) => Math.abs(at - wanted[axis]))
+    const last = plotArea[axis] + plotArea[length] - wanted[length] - 1
+    const clamped = [wanted[axis], ...beside].map((at) => clamp(at, plotArea[axis] + 1, last))
+    return sort(new Set(clamped), (at) => Math.abs(at - wanted[axis]))
   }
   const ys = candidates('y', 'height')
   let best = { place: wanted, cost: Number.POSITIVE_INFINITY }
@@ -96,7 +96,7 @@ const MIN_SCALE = 0.01
 type Flight = (progress: number) => Box
 
 const flights = new WeakMap<readonly Point[], Map<string, Flight>>()
-const MAX_KEPT_FLIGHTS = 16
+const MAX_CACHED_FLIGHTS = 16
 
 /**
  * Returns the flight of a card from a centre at `start` to the box `end`. It curves around the nodes and the
@@ -108,28 +108,38 @@ export function flightBetween(
   end: Box,
   involved: readonly number[],
 ): Flight {
-  const known = flights.get(input.positions) ?? new Map<string, Flight>()
-  flights.set(input.positions, known)
-  if (known.size > MAX_KEPT_FLIGHTS) known.clear()
+  const cached = flights.get(input.positions) ?? new Map<string, Flight>()
+  flights.set(input.positions, cached)
+  if (cached.size > MAX_CACHED_FLIGHTS) cached.clear()
   const key = JSON.stringify([start, end, involved])
-  const flight = known.get(key) ?? planFlight(input, start, end, involved)
-  known.set(key, flight)
+  const flight = cached.get(key) ?? planFlight(input, start, end, involved)
+  cached.set(key, flight)
   return flight
 }
 
 function planFlight(input: SceneInput, start: Point, end: Box, involved: readonly number[]): Flight {
-  const { room, tools = [] } = input.viewport
+  const { plotArea, tools = [] } = input.viewport
   const obstacles = [
     ...involved.map((node) => bodyBox(input, node, 1)),
     // The card has to arrive at its full size, even if it has no better place than over a bystander.
-    ...[...bystanders(input, involved), ...tools, ...wallsAround(room)].filter((box) => !overlaps(box, end)),
+    ...[...bystanders(input, involved), ...tools, ...bordersAround(plotArea)].filter(
+      (box) => !overlaps(box, end),
+    ),
   ]
   const finish = centreOf(end)
   const heading = directionOf(start, finish)
   const diagonal = Math.hypot(end.width, end.height)
   // The card slides along the edge of the room instead of leaving it.
-  const [left, right] = spanOf(room.x + end.width / 2, room.x + room.width - end.width / 2, start.x)
-  const [top, bottom] = spanOf(room.y + end.height / 2, room.y + room.height - end.height / 2, start.y)
+  const [left, right] = spanOf(
+    plotArea.x + end.width / 2,
+    plotArea.x + plotArea.width - end.width / 2,
+    start.x,
+  )
+  const [top, bottom] = spanOf(
+    plotArea.y + end.height / 2,
+    plotArea.y + plotArea.height - end.height / 2,
+    start.y,
+  )
   const centreAt = ([first, last]: readonly [number, number], share: number): Point => {
     // The sideways part of a cubic Bézier curve.
     const swing = 3 * share * (1 - share) * ((1 - share) * first + share * last)
@@ -157,10 +167,10 @@ function spanOf(...values: number[]): [number, number] {
   return [Math.min(...values), Math.max(...values)]
 }
 
-function wallsAround(room: Box): Box[] {
+function bordersAround(plotArea: Box): Box[] {
   return [-1, 1].flatMap((side) => [
-    { ...room, x: room.x + side * room.width },
-    { ...room, y: room.y + side * room.height },
+    { ...plotArea, x: plotArea.x + side * plotArea.width },
+    { ...plotArea, y: plotArea.y + side * plotArea.height },
   ])
 }
 

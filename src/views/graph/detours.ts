@@ -26,14 +26,21 @@ interface Bend {
 }
 
 /** The search is too slow for every frame, so a bend is found for the resting positions and kept while nodes move. */
-const known = new WeakMap<readonly Point[], Map<string, Bend>>()
+const bendCache = new WeakMap<readonly Point[], Map<string, Bend>>()
 
 /** Returns the midpoint of the curve between two nodes that best avoids the others. */
 export function detourMiddle(input: SceneInput, a: number, b: number): Point {
   const { layout, projection, walls, viewport } = input
-  const bends = known.get(layout.positions) ?? new Map<string, Bend>()
-  known.set(layout.positions, bends)
-  const key = [a, b, walls.length, viewport.room.width, viewport.room.height, viewport.zoom.k > 1].join()
+  const bends = bendCache.get(layout.positions) ?? new Map<string, Bend>()
+  bendCache.set(layout.positions, bends)
+  const key = [
+    a,
+    b,
+    walls.length,
+    viewport.plotArea.width,
+    viewport.plotArea.height,
+    viewport.zoom.k > 1,
+  ].join()
   const bend =
     bends.get(key) ??
     bestBend({ ...input, positions: layout.positions.map((at) => project(projection, at)) }, a, b)
@@ -62,7 +69,7 @@ function bestBend(input: SceneInput, a: number, b: number): Bend {
       ownWalls.every((wall) => depthBehind(wall, middleOf(lean, 2 * swerve)) > 0),
   )
   const isOnStage = (at: Point): boolean =>
-    firstClear([squareAt(at, radius / 2)], viewport.tools ?? [], viewport.room) !== undefined
+    firstClear([squareAt(at, radius / 2)], viewport.tools ?? [], viewport.plotArea) !== undefined
   const staysInside = (middle: Point): boolean =>
     range(0.1, 1, 0.1).every((share) => isOnStage(pointOn(curveThrough(start, end, middle), share)))
   let best = { lean: 0.5, swerve: 0, cost: Number.POSITIVE_INFINITY }

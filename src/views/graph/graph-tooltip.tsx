@@ -24,11 +24,11 @@ const MIN_REACH = 7
 export function GraphTooltip({ stage, renderer }: Props) {
   const [spot, setSpot] = useState<Spot | null>(null)
   useEffect(() => {
-    const over = new AbortController()
+    const controller = new AbortController()
     const listen = <Type extends keyof HTMLElementEventMap>(
       type: Type,
       listener: (event: HTMLElementEventMap[Type]) => void,
-    ): void => stage.current?.addEventListener(type, listener, { signal: over.signal })
+    ): void => stage.current?.addEventListener(type, listener, { signal: controller.signal })
     const hide = (): void => setSpot(null)
     listen('pointermove', ({ pointerType, buttons, clientX, clientY }) => {
       const box = stage.current?.getBoundingClientRect()
@@ -36,17 +36,17 @@ export function GraphTooltip({ stage, renderer }: Props) {
       setSpot(buttons === 0 ? { x: clientX - box.left, y: clientY - box.top } : null)
     })
     listen('focusin', ({ target }) => {
-      const isReached = target instanceof HTMLElement && target.matches('.graph-node:focus-visible')
-      setSpot(isReached ? target : null)
+      const isFocusedNode = target instanceof HTMLElement && target.matches('.graph-node:focus-visible')
+      setSpot(isFocusedNode ? target : null)
     })
     // The tooltip would cover what a key sets off. A key that moves the focus opens the next node's.
     for (const type of ['pointerleave', 'pointerdown', 'keydown', 'focusout'] as const) listen(type, hide)
-    return () => over.abort()
+    return () => controller.abort()
   }, [stage])
   // Re-render whenever the nodes move, so that the tooltip follows its node, or closes once that leaves the
   // pointer.
-  const [, setPlaces] = useState<unknown>(null)
-  usePainter(() => spot && setPlaces(renderer.current?.input?.positions))
+  const [, setPositions] = useState<unknown>(null)
+  usePainter(() => spot && setPositions(renderer.current?.input?.positions))
   const input = renderer.current?.input
   if (!spot || !input) return null
   const isFocused = spot instanceof HTMLElement

@@ -9,7 +9,7 @@ import { listBoxOf } from './layers/lists.ts'
 import { messagePosition } from './layers/messages.ts'
 import { isGivenUp } from './layout/links.ts'
 import { RING_REACH } from './layout/list-placement.ts'
-import { wayBetween } from './routes.ts'
+import { curveBetween } from './routes.ts'
 import { positionOf, radiusOf, type SceneInput } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
 
@@ -52,7 +52,7 @@ export function targetAt(
   const pairs = cluster.takesFaults ? [...cutLinks(input), ...held.map(({ a, b }) => [a, b] as const)] : []
   const pair = nearest(pairs, LINK_PX[by], ([a, b]) => {
     // A healthy link is drawn straight but an unhealthy one may be curved, so test both paths.
-    const way = wayBetween(input, a, b)
+    const way = curveBetween(input, a, b)
     const bent = consecutive([0, 0.25, 0.5, 0.75, 1].map((share) => pointOn(way, share)))
     return Math.min(
       ...[[way[0], way[2]] as const, ...bent].map(([from, to]) => distanceToSegment(from, to, at)),

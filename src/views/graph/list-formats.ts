@@ -71,14 +71,14 @@ export function listFormats(
 ): FitOptions {
   const { lists, focus, selected, order } = cluster
   const first = [...new Set([selected ?? focus, focus])]
-  const isWord = lists?.members.length === 1
+  const hasSingleEntry = lists?.members.length === 1
   const numberSize = (node: number): Size => {
     if (!cluster.hasShortNames)
       return { width: textWidth(cluster.name(node), NUMBER_SIZE, true), height: LINE_HEIGHT }
     if (lists?.capacity) return COUNT_SIZE
-    if (isWord && cluster.size <= MAX_FULLY_LINKED) return SHORT_CARD
+    if (hasSingleEntry && cluster.size <= MAX_FULLY_LINKED) return SHORT_CARD
     if (lists?.table) return TABLE_BRIEF_SIZE
-    return { width: isWord || cluster.detectsFailures ? 78 : 54, height: NUMBER_HEIGHT }
+    return { width: hasSingleEntry || cluster.detectsFailures ? 78 : 54, height: NUMBER_HEIGHT }
   }
   const numbers: ListSizes = { level: 'number', sizeOf: numberSize, ...LIMITS.label }
   const hasSentences =
@@ -92,12 +92,12 @@ export function listFormats(
     omits: !cluster.hasShortNames,
     // Long names may not all fit, so the selected node and the focus member are placed first.
     priority: cluster.hasShortNames ? order : [...first, ...order.filter((node) => !first.includes(node))],
-    gone: order.filter((node) => layout.outliers?.has(node) && lists?.frame.up[node] !== 1),
+    failed: order.filter((node) => layout.outliers?.has(node) && lists?.frame.up[node] !== 1),
   }
   // The tree and dial layouts show only one entry per node, because their nodes move too often for whole
   // lists.
   if (lists === null || layoutName !== 'links') return options
-  if (isWord) return { ...options, lists: [RUMOUR_LABELS, numbers] }
+  if (hasSingleEntry) return { ...options, lists: [RUMOUR_LABELS, numbers] }
 
   // An overlay's nodes keep moving, so labels that do not fit are omitted instead of changing the level of
   // detail. A large overlay gets no labels, because they would hide the links.
@@ -105,7 +105,7 @@ export function listFormats(
   if (keepsMoving && cluster.size > MAX_LABELLED_WHILE_MOVING) return { ...options, lists: [] }
   if (isOneRow && cluster.detectsFailures) return { ...options, lists: entries }
 
-  const lines = fittingLines(lists, (0.9 * viewport.room.height) / viewport.textScale)
+  const lines = fittingLines(lists, (0.9 * viewport.plotArea.height) / viewport.textScale)
   const hasCompact = !lists.table && lists.members.length <= MAX_COMPACT_ROWS
   const full = tableLevel(tableFormat(lists, lines))
   // Where text is enlarged, a large compact table is better than a shrunk full one.

@@ -17,7 +17,7 @@ import { timerShapes } from './layers/timers.ts'
 import { isGivenUp } from './layout/links.ts'
 import { type SceneInput, showsBeliefsOnBodies, showsEntries } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
-import { showsWholeMerge } from './tables/landing.ts'
+import { showsWholeMerge } from './tables/merge-block.ts'
 
 interface Marks {
   /** The names of the legend items that appear in the graph. Null until the graph has been drawn. */
@@ -125,7 +125,7 @@ function marksIn(input: SceneInput): string[] {
     call: calls.length > 0 && !spread && !input.isThinned,
     'useful call': hasUsefulCalls && level === 'table',
     'focus call': hasUsefulCalls && level !== 'table',
-    spare: messages.some(({ isSpare, loss }) => isSpare && loss === null),
+    spare: messages.some(({ isRedundant, loss }) => isRedundant && loss === null),
     'seed retry': calls.some(({ isSeedRetry }) => isSeedRetry),
     link: linkStates.has('alive'),
     'dead link': states.has('killed') || states.has('left'),
@@ -156,7 +156,7 @@ function marksIn(input: SceneInput): string[] {
       (step ? !step.isDelivery : calls.length > 0 && !spread && !cluster.isUntouched),
     struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),
     new: level === 'table' && messages.length > 0 && !input.isRoundOver && lists !== null,
-    news: messages.some(({ isNews, isSpare }) => isNews && !isSpare),
+    news: messages.some(({ isNews, isRedundant }) => isNews && !isRedundant),
     message: messages.length > 0,
     stream: messages.some(({ isStream }) => isStream),
     'state lost':
@@ -180,8 +180,8 @@ function marksIn(input: SceneInput): string[] {
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)
       .flatMap(({ icon }) => (icon ? `state ${icon}` : [])),
-    ...messages.flatMap(({ kind, isSpare }) =>
-      kind === null || isSpare ? [] : mutedMessage(kinds[kind]?.key ?? ''),
+    ...messages.flatMap(({ kind, isRedundant }) =>
+      kind === null || isRedundant ? [] : mutedMessage(kinds[kind]?.key ?? ''),
     ),
   ]
 }

@@ -21,7 +21,7 @@ export function createOffscreenGraph(
   frameMs: number,
   roundsPerSecond: number,
 ): () => Promise<Scene> {
-  const viewport = { size, room: { x: 0, y: 0, ...size }, textScale: 1, zoom: NO_ZOOM }
+  const viewport = { size, plotArea: { x: 0, y: 0, ...size }, textScale: 1, zoom: NO_ZOOM }
   const context = { t, compared: null, pointed: null, sideA: null, roundsPerSecond }
   const stage = createStage()
   let elapsedMs = AT_ONCE

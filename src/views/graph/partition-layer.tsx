@@ -75,14 +75,14 @@ const DIRECTION_PX = 24
 const CLOSED_PX = 40
 const CLOSED_SHARE = 0.2
 /** The number of segments in the arc that closes an open line. */
-const ROUND_STEPS = 16
+const ARC_STEPS = 16
 
 /** Returns the nodes on the smaller side of the line, or null if all are on one side. */
 export function splitByLine(line: readonly Point[], positions: readonly Point[]): readonly number[] | null {
   const [first, last] = [line[0], line.at(-1)]
   if (!first || !last) return null
   const isClosed = distance(first, last) < Math.min(CLOSED_PX, CLOSED_SHARE * sum(pairs(line, distance)))
-  const around = isClosed ? line : prolonged(line, positions)
+  const around = isClosed ? line : closedPolygon(line, positions)
   if (around === null) return null
   const polygon = around.map(({ x, y }): [number, number] => [x, y])
   const inside = positions.flatMap(({ x, y }, node) => (polygonContains(polygon, [x, y]) ? [node] : []))
@@ -95,14 +95,14 @@ export function splitByLine(line: readonly Point[], positions: readonly Point[])
 /**
  * Closes an open line into a polygon, by extending both ends and joining them with an arc around the graph.
  */
-function prolonged(line: readonly Point[], positions: readonly Point[]): readonly Point[] | null {
+function closedPolygon(line: readonly Point[], positions: readonly Point[]): readonly Point[] | null {
   const all = [...line, ...positions]
   const centre = centroid(all)
   const far = 4 * (1 + Math.max(...all.map((point) => distance(point, centre))))
   const start = outward(line, far)
   const end = outward(line.toReversed(), far)
   if (start === null || end === null) return null
-  return [start, ...line, end, ...wayRound(end, start, centre)]
+  return [start, ...line, end, ...arcAround(end, start, centre)]
 }
 
 /** Returns the point `far` pixels before the start of a line, continuing in its direction. */
@@ -115,13 +115,13 @@ function outward(line: readonly Point[], far: number): Point | null {
 /**
  * Returns points on an arc around `centre`, from the angle of `from` to that of `to`, outside all the nodes.
  */
-function wayRound(from: Point, to: Point, centre: Point): readonly Point[] {
+function arcAround(from: Point, to: Point, centre: Point): readonly Point[] {
   const start = Math.atan2(from.y - centre.y, from.x - centre.x)
   const end = Math.atan2(to.y - centre.y, to.x - centre.x)
   const turn = (end - start + 2 * Math.PI) % (2 * Math.PI)
   const radius = Math.max(distance(from, centre), distance(to, centre))
-  return Array.from({ length: ROUND_STEPS + 1 }, (_, step) => {
-    const angle = start + (turn * step) / ROUND_STEPS
+  return Array.from({ length: ARC_STEPS + 1 }, (_, step) => {
+    const angle = start + (turn * step) / ARC_STEPS
     return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) }
   })
 }

@@ -33,14 +33,14 @@ function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readon
         : cluster.calls().some(({ isSeedRetry }) => isSeedRetry)
     if (hasRetries && !step) return [picture.seedRetries]
   }
-  const isPurple = (node: number): boolean =>
+  const isShaded = (node: number): boolean =>
     node !== metric.centre && cluster.observes(node) && metric.shade(node) > 0
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
   // During a failure, the rule takes this place.
   if (cluster.isOriginal && !step) return [cluster.isFocusInTrouble ? '' : t.steps.original.round]
-  return [cluster.order.some(isPurple) ? metric.shadeKey : '']
+  return [cluster.order.some(isShaded) ? metric.shadeKey : '']
 }
 
 /** Returns the protocol's rule while a failure or an accusation is the topic, and otherwise nothing. */

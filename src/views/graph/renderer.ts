@@ -21,7 +21,7 @@ import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { NO_ZOOM, type Viewport, type Zoom } from './layout/projection.ts'
 import { publishMarks } from './marks.ts'
 import { exportedCaption } from './picture-key.ts'
-import { measureRoom } from './room.ts'
+import { measurePlotArea } from './plot-area.ts'
 import { flattenScene, type GraphScene, graphScene, trafficOf, wholePicture } from './scene.ts'
 import { type SceneContext, type SceneInput, sceneInputOf } from './scene-input.ts'
 import { AT_ONCE, createStage } from './stage.ts'
@@ -36,7 +36,7 @@ export interface GraphElements {
    * An empty element whose box is the area available to the nodes. CSS keeps it clear of the controls and
    * caption.
    */
-  readonly room: HTMLElement
+  readonly plotArea: HTMLElement
 }
 
 export interface GraphRenderer {
@@ -45,7 +45,7 @@ export interface GraphRenderer {
   readonly isAtRest: boolean
   readonly maxZoom: number
   /** Paints the cluster at the cursor if anything has changed. Returns whether it painted. */
-  paint(context: PageContext, glides: boolean): boolean
+  paint(context: PageContext, isAnimated: boolean): boolean
   resize(size: Size, density: number): void
   /** Measures the available room again, for example after a banner has appeared or closed. */
   remeasure(): void
@@ -56,7 +56,7 @@ export interface GraphRenderer {
    * Resets the layout as soon as playback has stopped, so that the picture no longer depends on what was
    * shown before and matches the one that a shared link opens.
    */
-  forget(): void
+  resetLayout(): void
   painted(): PaintedScene | null
   /** Returns the picture with a fresh, settled layout, as a shared link to this moment would show it. */
   settled(): PaintedScene | null
@@ -73,7 +73,7 @@ const MAX_CONTINUOUS_ROUNDS = 2
  * The most time that one frame may advance the animation, so that nodes do not jump after a tab was hidden.
  */
 const MAX_FRAME_MS = 100
-const USUAL_FRAME_MS = 17
+const DEFAULT_FRAME_MS = 17
 /**
  * During playback, the member lists are read again only after this interval and at least MIN_FRAMES_PER_READ
  * frames. The frame count matters on a slow machine, where the interval alone would pass on every frame.
@@ -86,7 +86,7 @@ const MIN_FRAMES_PER_READ = 5
 const MAX_SPACING_PX = { links: 800, other: 160 }
 
 export function createGraphRenderer(run: Session, elements: GraphElements): GraphRenderer {
-  const { canvas, messageCanvas, texts, room } = elements
+  const { canvas, messageCanvas, texts, plotArea } = elements
   const stage = createStage()
   let palette = readPalette(canvas)
   let density = 1
@@ -97,11 +97,16 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
   let nodeSources: readonly unknown[] = []
   let lastRead = { moment: [] as readonly unknown[], atMs: 0, frames: 0 }
   let lastMs = 0
-  let forgets = false
-  let wasShared = false
+  let isResetPending = false
+  let usedOneCanvas = false
 
   const measure = (size: Size): void => {
-    viewport = { size, ...measureRoom(room), textScale: palette.textScale, zoom: viewport?.zoom ?? NO_ZOOM }
+    viewport = {
+      size,
+      ...measurePlotArea(plotArea),
+      textScale: palette.textScale,
+      zoom: viewport?.zoom ?? NO_ZOOM,
+    }
     requestPaint()
   }
   const remeasure = (): void => {
@@ -119,11 +124,11 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
   const throttled = (cluster: Cluster, nowMs: number): Cluster => {
     const intervalMs = READ_INTERVAL_MS[cluster.size > MAX_FULLY_LINKED ? 'large' : 'small']
     lastRead.frames++
-    const waits =
+    const isThrottled =
       cluster.motion === 'playing' &&
       cluster.recording === drawn?.input.cluster.recording &&
       (nowMs - lastRead.atMs < intervalMs || lastRead.frames < MIN_FRAMES_PER_READ)
-    if (!waits && !areSame(cluster.moment, lastRead.moment))
+    if (!isThrottled && !areSame(cluster.moment, lastRead.moment))
       lastRead = { moment: cluster.moment, atMs: nowMs, frames: 0 }
     return { ...cluster, moment: lastRead.moment }
   }
@@ -147,25 +152,25 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       const wanted = viewport.textScale * MAX_SPACING_PX[layoutName === 'links' ? 'links' : 'other']
       return Math.max(2, (viewport.zoom.k * wanted) / spacing)
     },
-    paint(page, glides) {
+    paint(page, isAnimated) {
       const nowMs = performance.now()
       // After an idle period there is no recent frame to measure from, so assume a typical frame time.
-      const sinceMs = Math.min(nowMs - lastMs, stage.isAtRest ? USUAL_FRAME_MS : MAX_FRAME_MS)
-      const elapsedMs = glides && drawn ? sinceMs : AT_ONCE
+      const sinceMs = Math.min(nowMs - lastMs, stage.isAtRest ? DEFAULT_FRAME_MS : MAX_FRAME_MS)
+      const elapsedMs = isAnimated && drawn ? sinceMs : AT_ONCE
       lastMs = nowMs
       const settings = [viewport, palette, pointed, page, run.viewState.get()]
       const now = [...settings, run.changes.get()]
-      if (viewport === null || (stage.isAtRest && !forgets && areSame(now, sources))) return false
+      if (viewport === null || (stage.isAtRest && !isResetPending && areSame(now, sources))) return false
       const read = readCluster(run, page.t)
       if (read === null) return false
       const current = withDial(read, page.dial)
       sources = now
 
       // With reduced motion each round is painted only once, so throttling could skip it.
-      const cluster = glides ? throttled(current, nowMs) : current
+      const cluster = isAnimated ? throttled(current, nowMs) : current
       const isStill = cluster.motion === 'still'
-      if (hasJumped(drawn?.input.cluster, cluster) || (forgets && isStill)) stage.forget()
-      if (isStill) forgets = false
+      if (hasJumped(drawn?.input.cluster, cluster) || (isResetPending && isStill)) stage.reset()
+      if (isStill) isResetPending = false
       const staging = stage.step(
         cluster,
         { ...run.viewState.get(), isHeld: page.dial?.isHeld, isRacing: page.compared !== null },
@@ -182,18 +187,18 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       const paintsText = cluster.motion === 'playing' || (isMoving && cluster.size > MAX_FULLY_LINKED)
       // If the nodes are moving as well, paint them and the messages on one canvas, so the browser composites
       // only one.
-      const isShared = paintsText && !stage.isAtRest
-      if (!isShared || !wasShared) repaint(messageCanvas, isShared ? [] : traffic.shapes)
-      wasShared = isShared
-      const ofNodes = [...settings, ...sceneSources(input), staging, paintsText, isShared]
-      const scene = drawn && areSame(ofNodes, nodeSources) ? drawn.scene : graphScene(input)
-      if (isShared) repaint(canvas, wholePicture(input, scene, traffic))
+      const usesOneCanvas = paintsText && !stage.isAtRest
+      if (!usesOneCanvas || !usedOneCanvas) repaint(messageCanvas, usesOneCanvas ? [] : traffic.shapes)
+      usedOneCanvas = usesOneCanvas
+      const nextNodeSources = [...settings, ...sceneSources(input), staging, paintsText, usesOneCanvas]
+      const scene = drawn && areSame(nextNodeSources, nodeSources) ? drawn.scene : graphScene(input)
+      if (usesOneCanvas) repaint(canvas, wholePicture(input, scene, traffic))
       else if (scene !== drawn?.scene) repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
       // Meanwhile the SVG text keeps its last value, out of sight, for screen readers.
       texts.classList.toggle('held', paintsText)
       if (scene !== drawn?.scene && !paintsText) patchGroups(texts, scene.groups)
       if (scene !== drawn?.scene) publishMarks(run, input)
-      nodeSources = ofNodes
+      nodeSources = nextNodeSources
       drawn = { input, scene }
       return true
     },
@@ -216,8 +221,8 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       viewport &&= { ...viewport, zoom }
       requestPaint()
     },
-    forget() {
-      forgets = true
+    resetLayout() {
+      isResetPending = true
       requestPaint()
     },
     painted: () => drawn && paintedOf(drawn.input, drawn.scene),

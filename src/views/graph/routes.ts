@@ -38,21 +38,21 @@ const MIN_STRAIGHT = 4.6
 const MIN_BENT = 8
 const ARCH_HEIGHT = 4.5
 
-const known = new WeakMap<readonly Point[] | readonly Wall[], Map<number, Point>>()
+const midpointCache = new WeakMap<readonly Point[] | readonly Wall[], Map<number, Point>>()
 
 /** Returns the curve from one node's centre to another's. It is the same in both directions. */
-export function wayBetween(input: SceneInput, from: number, to: number): Curve {
+export function curveBetween(input: SceneInput, from: number, to: number): Curve {
   const { positions, walls, layoutName } = input
   const [start, end] = [positionOf(input, from), positionOf(input, to)]
   // Use a straight line on the dial, and among so many nodes that no curve could avoid them all.
   if (positions.length > MAX_ALL_PAIRS || layoutName === 'age') return curveThrough(start, end)
   const { isHoneycomb } = input.layout
-  if (isHoneycomb && !leavesArrow(input, from, to)) return curveThrough(start, end)
+  if (isHoneycomb && !needsDetour(input, from, to)) return curveThrough(start, end)
   // Choose the cache key. Curves depend on both positions and walls, and `walls` is a new array whenever
   // either changes.
   const key = walls.length > 0 ? walls : positions
-  const middles = known.get(key) ?? new Map<number, Point>()
-  known.set(key, middles)
+  const middles = midpointCache.get(key) ?? new Map<number, Point>()
+  midpointCache.set(key, middles)
   const [a, b] = [Math.min(from, to), Math.max(from, to)]
   const middle =
     middles.get(a * positions.length + b) ?? (isHoneycomb ? detourMiddle : clearMiddle)(input, a, b)
@@ -61,7 +61,7 @@ export function wayBetween(input: SceneInput, from: number, to: number): Curve {
 }
 
 /** In a honeycomb, only the messages that leave an arrow are worth a detour. */
-function leavesArrow({ cluster, news }: SceneInput, from: number, to: number): boolean {
+function needsDetour({ cluster, news }: SceneInput, from: number, to: number): boolean {
   const { focus, step, motion, spread, hasRounds } = cluster
   if (spread || step || news || !hasRounds) return true
   return motion !== 'playing' && (from === focus || to === focus)
@@ -100,15 +100,15 @@ function clearMiddle(input: SceneInput, a: number, b: number): Point {
 }
 
 /**
- * Returns the part of `wayBetween` that is outside both nodes' rings, shortened by `gap` pixels at each end.
+ * Returns the part of `curveBetween` that is outside both nodes' rings, shortened by `gap` pixels at each end.
  */
 export function routeBetween(input: SceneInput, from: number, to: number, gap = 0): Curve {
-  const way = wayBetween(input, from, to)
+  const way = curveBetween(input, from, to)
   if ((input.cluster.spread || input.news) && input.layout.isRing && isCramped(way, input.radius))
     return archBetween(input, way[0], way[2])
   const length = distance(way[0], way[2]) || 1
   const port = (node: number): number => clamp((RING_REACH * radiusOf(input, node) + gap) / length, 0, 0.5)
-  if (input.layout.isHoneycomb && leavesArrow(input, from, to)) {
+  if (input.layout.isHoneycomb && needsDetour(input, from, to)) {
     // A detour is lopsided, so a share of it is not that share of its length.
     const leaving = (curve: Curve): number =>
       bisect(0, 0.5, 0.001, (share) => distance(pointOn(curve, share), curve[0]) < port(from) * length)[0]
@@ -134,7 +134,7 @@ function archBetween({ positions, radius }: SceneInput, start: Point, end: Point
  * Converts a message's progress to a fraction of its route. A lost message stops at the progress LOST_AT, so
  * if the route crosses a partition's wall, the scale is stretched to put that point on the wall.
  */
-export function shareFlown({ walls }: SceneInput, route: Curve, progress: number): number {
+export function routeFraction({ walls }: SceneInput, route: Curve, progress: number): number {
   const wallAt = min(walls, (wall) => crossingOf(route, wall))
   if (wallAt === undefined) return progress
   if (progress <= LOST_AT) return (wallAt * progress) / LOST_AT

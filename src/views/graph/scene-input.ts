@@ -28,7 +28,7 @@ import { centreRadius, type FitOptions, type Geometry } from './layout/fit.ts'
 import type { Layout, LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Viewport } from './layout/projection.ts'
-import { type Drawn, withSparesThinned } from './spare-messages.ts'
+import { collapseRedundant, type Drawn } from './redundant-messages.ts'
 import type { Speech } from './speech.ts'
 import { clusterDuring, type Progress } from './transitions.ts'
 import { type Wall, wallsOf } from './walls.ts'
@@ -69,7 +69,7 @@ export interface SceneInput extends Staging, SceneContext {
   /** The node whose beliefs are shown instead of the actual states, if the user chose one. */
   readonly observer: number | null
   /** The member of the observer–member pair that the user has selected, for example in the matrix. */
-  readonly asked: number | null
+  readonly selectedSubject: number | null
   readonly messages: readonly Drawn<ShownMessage>[]
   readonly calls: readonly Call[]
   /** Whether only the calls and messages that bring something newer are drawn in full. */
@@ -120,28 +120,28 @@ export function sceneInputOf(
   const path = target === null ? [] : pathOf(cluster, target).filter((hop) => isUnmuted(hop, muted))
   // Without a path or the panel, nothing would say what the ring means.
   const explained = path.length > 0 || target === inPanel ? target : null
-  const own = cluster.selected ?? cluster.focus
+  const mainNode = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
   const isThinned = cluster.relays === true && motion === 'still' && !spread
   const shown = <Item extends Call | ShownMessage>(items: readonly Item[]): readonly Drawn<Item>[] => {
     const visible = items.filter(({ kind }) => !muted.kinds.has(kind ?? -1))
     if (isThinned)
-      return withSparesThinned(visible, (member) => staging.level === 'table' || member === cluster.focus)
+      return collapseRedundant(visible, (member) => staging.level === 'table' || member === cluster.focus)
     if (showsAll && visible.length <= MAX_MESSAGES) return visible
     // A storm fills its links from end to end.
     if (isStorm(run.simulation)) return sampleEvenly(visible)
     // With relay, each link carries many messages. Without one for each, the busiest cluster would look idle.
     const links = showsAll ? groups(visible, ({ from, to }) => from * cluster.size + to) : null
     if (links && links.length <= MAX_MESSAGES) return links.map(([, [oldest]]) => oldest as Item)
-    const matters = (item: Item): boolean =>
-      item.from === own || item.to === own || ('isNews' in item && item.isNews)
-    return visible.filter(matters).slice(0, MAX_MESSAGES)
+    const isRelevant = (item: Item): boolean =>
+      item.from === mainNode || item.to === mainNode || ('isNews' in item && item.isNews)
+    return visible.filter(isRelevant).slice(0, MAX_MESSAGES)
   }
   // At the end of a round, the arrows summarise who called whom. Hide replies that are still in flight,
   // because they point the opposite way and would confuse that summary.
   const isLateReply = ({ kind }: ShownMessage): boolean =>
     isRoundOver && arrows[kind ?? -1]?.isHollow === true
-  const isCrowded = cluster.size > MAX_FULLY_LINKED && (motion === 'playing' || spread !== null)
+  const hasTooManyCalls = cluster.size > MAX_FULLY_LINKED && (motion === 'playing' || spread !== null)
   // All the calls in a honeycomb would be a tangle.
   const isOffTopic = ({ from, to }: Pick<Call, 'from' | 'to'>): boolean =>
     staging.layout.isHoneycomb === true &&
@@ -156,11 +156,11 @@ export function sceneInputOf(
     return message.isNews || (!isRoundOver && (spread.has(message.from) || spread.has(message.to)))
   }
   // Purple means an update only where it does on the nodes too.
-  let hasPurple: boolean | undefined
+  let hasShadedNode: boolean | undefined
   const tinted = (message: ShownMessage): ShownMessage => {
     if (!message.isNews || spread) return message
-    hasPurple ??= cluster.order.some((node) => cluster.metric.shade(node) > 0)
-    return hasPurple ? message : { ...message, isNews: false }
+    hasShadedNode ??= cluster.order.some((node) => cluster.metric.shade(node) > 0)
+    return hasShadedNode ? message : { ...message, isNews: false }
   }
   // An action also moves the cursor, by one tick, but what it did must stay in sight.
   const isNextRound = motion === 'stepping' && run.simulation?.player.store.get().lastMove === 'slow-round'
@@ -176,12 +176,12 @@ export function sceneInputOf(
     cluster,
     muted,
     observer: hasMembers ? ifDrawn(observer) : null,
-    asked: hasMembers ? ifDrawn(pair?.subject) : null,
+    selectedSubject: hasMembers ? ifDrawn(pair?.subject) : null,
     messages: step ? [] : shown(cluster.messages().filter(isMessageShown)).map(tinted),
     calls:
-      step || isCrowded || news
+      step || hasTooManyCalls || news
         ? []
-        : shown(cluster.calls().filter(isCallShown)).filter(({ isSpare }) => !isSpare),
+        : shown(cluster.calls().filter(isCallShown)).filter(({ isRedundant }) => !isRedundant),
     isThinned,
     news,
     explained,

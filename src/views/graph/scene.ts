@@ -17,11 +17,11 @@ import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
 import { listBoxesOf, listShapes } from './layers/lists.ts'
 import { lossLabel, messageShapes } from './layers/messages.ts'
-import { crossBoxes, newsArrows, newsLabels, newsShapes, pathBoxes } from './layers/news.ts'
 import { nodeShapes } from './layers/nodes.ts'
-import { nameTags, notToldTag, outlineShapes, ringShapes } from './layers/outlines.ts'
+import { nameTags, outlineShapes, ringShapes, unreachedTag } from './layers/outlines.ts'
+import { crossBoxes, hopArrows, hopLabels, hopShapes, pathBoxes } from './layers/past-messages.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
-import { sharedShades } from './layers/shared-bubbles.ts'
+import { sharedTints } from './layers/shared-bubbles.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
 import { stepScene, timedOutLinks } from './layers/step.ts'
 import { timerShapes, timerTag } from './layers/timers.ts'
@@ -48,25 +48,25 @@ export function graphScene(input: SceneInput): GraphScene {
   const step = cluster.step?.isDelivery ? null : cluster.step
   // During a step the graph is faded by a translucent veil. The nodes involved are drawn later, on top of it.
   const isVeiled = step !== null && tables !== null
-  const shades = sharedShades(input)
-  const arrows = newsArrows(input)
+  const tints = sharedTints(input)
+  const arrows = hopArrows(input)
   const shapes: Shape[] = [
     ...(isDial ? dialShapes(input) : []),
     ...sideTints(input),
-    ...(isVeiled ? [] : shades),
+    ...(isVeiled ? [] : tints),
     ...dots,
     ...linkShapes(input),
     ...faultShapes(input),
     ...accusationShapes(input),
-    ...newsShapes(input, arrows),
+    ...hopShapes(input, arrows),
     ...choiceShapes(input),
   ]
-  const ends = isVeiled ? step.nodes : []
+  const stepNodes = isVeiled ? step.nodes : []
   let groups: Group[] = []
   const titleOf = (input.level !== 'table' && cluster.metric.title) || cluster.lists?.title
   const badges = new Map([...bodies.keys()].map((node) => [node, badgeShapes(input, node)]))
   for (const [node, body] of bodies) {
-    if (ends.includes(node)) continue
+    if (stepNodes.includes(node)) continue
     const list = [
       ...(spreadLabelShapes(input, node) ?? listShapes(input, tables, node)),
       ...(badges.get(node) ?? []),
@@ -95,7 +95,7 @@ export function graphScene(input: SceneInput): GraphScene {
     ...outlineShapes(input),
     ...tags,
     ...wallLabels(input, [...bubbleBoxes, ...crosses]),
-    ...notToldTag(input, () => [...taken(), ...bubbleBoxes, ...(viewport.tools ?? [])]),
+    ...unreachedTag(input, () => [...taken(), ...bubbleBoxes, ...(viewport.tools ?? [])]),
   ]
   const covered = (): Box[] => [
     ...listBoxesOf(input),
@@ -104,35 +104,35 @@ export function graphScene(input: SceneInput): GraphScene {
   ]
   marks.push(...lossLabel(input, covered))
   marks.push(...timerTag(input, () => [...covered(), ...names]))
-  if (arrows.length > 0) marks.push(...newsLabels(input, arrows, [...covered(), ...taken()]))
-  const spoken = bubbleGroups(bubbles)
+  if (arrows.length > 0) marks.push(...hopLabels(input, arrows, [...covered(), ...taken()]))
+  const textBubbles = bubbleGroups(bubbles)
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },
-    ...(isVeiled ? [] : spoken),
+    ...(isVeiled ? [] : textBubbles),
   ]
 
   if (step && tables) {
     const { covers, groups: stepGroups } = stepScene(input, tables, step)
     const veil = filledRect({ x: 0, y: 0, ...viewport.size }, 'paper', VEIL_OPACITY)
     const { offered = [], pending = [] } = cluster.choices ?? {}
-    const unveiled = [...new Set([...ends, ...offered, ...pending.flat()])]
+    const unveiled = [...new Set([...stepNodes, ...offered, ...pending.flat()])]
     const above = {
       kind: 'veil',
       label: null,
       shapes: [
         veil,
-        ...shades,
+        ...tints,
         ...choiceShapes(input),
         ...timedOutLinks(input, step),
         ...unveiled.flatMap((node) => bodies.get(node) ?? []),
-        ...timerShapes(input, ends),
-        ...signs.flatMap(({ node, shapes }) => (node !== null && ends.includes(node) ? shapes : [])),
+        ...timerShapes(input, stepNodes),
+        ...signs.flatMap(({ node, shapes }) => (node !== null && stepNodes.includes(node) ? shapes : [])),
       ],
     }
     // The bodies show no belief, so what the step has changed is seen only in what is said.
-    const inSight = [...uncovered(groups, covers), above, ...uncovered(spoken, covers)]
-    return { shapes, groups: [...inSight, ...stepGroups], cards: [] }
+    const visible = [...uncovered(groups, covers), above, ...uncovered(textBubbles, covers)]
+    return { shapes, groups: [...visible, ...stepGroups], cards: [] }
   }
   const cards = placeCards(input)
   const covers = cards.map(({ box }) => box)
@@ -158,7 +158,7 @@ function tableInputOf(input: SceneInput): TableInput | null {
     focus: cluster.hasStamps && !cluster.isUntouched ? focus : null,
     muted,
     t,
-    hasVerdicts: cluster.detectsFailures,
+    showsFailureBeliefs: cluster.detectsFailures,
     ...(spread && {
       marks: (observer, member) => member === spread.origin && spread.has(observer),
       title: (observer) => (level === 'table' ? spreadLabel(input, spread, observer) : null),

@@ -8,7 +8,7 @@ import { areSame } from '../../session/equality.ts'
 import { COMPARE, type ViewState } from '../../session/view-state.ts'
 import { between, directionOf, distance, type Point, scaled } from '../../ui/draw/geometry.ts'
 import { layoutFor } from './arrangements.ts'
-import { withBubbleRoom } from './bubble-board.ts'
+import { withBubbleMargins } from './bubble-board.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
 import { fitLayout, noteSize } from './layout/fit.ts'
@@ -47,7 +47,7 @@ export interface Stage {
    * Resets the layout and the animations, so that the picture settles as it would when opened from a shared
    * link.
    */
-  forget(): void
+  reset(): void
   /** Pins a dragged node to a point on the screen. Pass null to release it. */
   hold(node: number, at: Point | null): void
   readonly isAtRest: boolean
@@ -57,7 +57,11 @@ export const AT_ONCE = Number.POSITIVE_INFINITY
 /** The time constant of the easing after a change of layout or fit. */
 const GLIDE_MS = 240
 /** The easing ends when every node is within this many pixels of its target. */
-const ARRIVED = 1
+const ARRIVED_PX = 1
+/** A list jumps instead of easing if its old and new unit vectors are this far apart, which is almost opposite. */
+const MAX_EASED_TURN = 1.9
+/** The approximate distance from a node to its list, which converts a change of direction to pixels. */
+const LIST_DISTANCE_PX = 30
 
 /** Whether a node shows only the focus member's entry, even if its whole list would fit. */
 function showsOneRow(
@@ -102,7 +106,7 @@ export function createStage(): Stage {
     get isAtRest() {
       return !isSettling && !isAnimating && shown === target && progress === FINISHED
     },
-    forget() {
+    reset() {
       // A layout with home positions always settles the same way, so it is kept and its nodes move on without
       // a jump.
       if (!layout?.homes) layout = null
@@ -114,19 +118,21 @@ export function createStage(): Stage {
     hold(node, at) {
       // The cluster may shrink during a drag.
       if (layout && node >= layout.positions.length) return
-      held = at && node
+      held = at === null ? null : node
       if (target) layout?.hold(node, at && unproject(target.projection, at))
       // Fitting is suspended during a drag, so force a new fit on release.
       if (at === null) target = null
     },
-    step(current, state, whole, elapsedMs) {
+    step(current, state, fullViewport, elapsedMs) {
       const { arrange, isHeld, observer } = state
       const stepProgress = advanceStep(current, elapsedMs)
       const cluster = clusterDuring(current, stepProgress)
       const layoutName = layoutFor(cluster, arrange)
-      const isOneView = typeof observer === 'number' && cluster.lists !== null
+      const hasObserver = typeof observer === 'number' && cluster.lists !== null
       const viewport =
-        isCrowd(cluster) && layoutName === 'links' && !isOneView ? withBubbleRoom(whole) : whole
+        isCrowd(cluster) && layoutName === 'links' && !hasObserver
+          ? withBubbleMargins(fullViewport)
+          : fullViewport
       const tree = layoutName === 'tree' && [cluster.spread !== null, cluster.focus].join()
       const { shape, style } = cluster.topology
       // The link layout is kept for a new recording with the same members, such as a rerun with another
@@ -148,7 +154,7 @@ export function createStage(): Stage {
       if (!areSame(cluster.moment, moment)) {
         if (layout.update(cluster)) needsFit = true
         // A failed node gave up the room for its list, so fit again when it restarts.
-        if (target?.formats.gone.some((node) => cluster.state(node) === 'running')) needsFit = true
+        if (target?.formats.failed.some((node) => cluster.state(node) === 'running')) needsFit = true
       }
       moment = cluster.moment
       isSettling = layout.advance?.() ?? false
@@ -178,7 +184,8 @@ export function createStage(): Stage {
       const { projection } = target
       const bodies = layout.bodies ?? layout.positions
       const onScreen = (): Point[] => bodies.map((body) => project(projection, body))
-      const [beforeTicks, wasAnimating] = [layout.bodies && onScreen(), isAnimating]
+      const beforeTicks = layout.bodies && onScreen()
+      const wasAnimating = isAnimating
       isAnimating = layout.animate?.(elapsedMs) ?? false
       if (isAnimating || wasAnimating || held !== null) target = { ...target, positions: onScreen() }
       const jumps = isResized || elapsedMs === AT_ONCE || shown?.positions.length !== target.positions.length
@@ -210,7 +217,7 @@ function withListsInView(shown: Staging): Staging {
     priority: formats.priority.filter((node) => labelSides[node] && !layout.isCrossing?.(node)),
     radiusOf: () => radius,
     sizeOf: (node: number) =>
-      scaled(formats.gone.includes(node) ? noteSize(sizes, node) : sizes.sizeOf(node), scale),
+      scaled(formats.failed.includes(node) ? noteSize(sizes, node) : sizes.sizeOf(node), scale),
     preferredSideOf: (node: number) => labelSides[node] as Point,
     anglesOf: () => FINE_ANGLES,
     mayOmit: true,
@@ -242,10 +249,10 @@ function glide(
   })
   const labelSides = to.labelSides.map((end, node) => {
     const start = from.labelSides[node]
-    if (!start || !end || distance(start, end) > 1.9) return end
-    furthest = Math.max(furthest, 30 * distance(start, end))
+    if (!start || !end || distance(start, end) > MAX_EASED_TURN) return end
+    furthest = Math.max(furthest, LIST_DISTANCE_PX * distance(start, end))
     return directionOf({ x: 0, y: 0 }, between(start, end, share))
   })
-  if (furthest < ARRIVED) return to
+  if (furthest < ARRIVED_PX) return to
   return { ...to, positions, labelSides, radius: from.radius + (to.radius - from.radius) * share }
 }

@@ -8,7 +8,7 @@ import type { GraphRenderer } from './renderer.ts'
 type Spot = Pick<MouseEvent, 'target' | 'currentTarget' | 'clientX' | 'clientY'>
 
 /** How long a touch must last to count as a long press. */
-const LONG_MS = 500
+const LONG_PRESS_MS = 500
 const SLACK_PX = 8
 
 /**
@@ -20,7 +20,7 @@ export function useGraphPointer(
   renderer: RefObject<GraphRenderer | null>,
 ): DOMAttributes<HTMLElement> {
   const openMenu = useOpenMenu()
-  const point: typeof openMenu = (pointed) => {
+  const openMenuFor: typeof openMenu = (pointed) => {
     if (!renderer.current?.input?.cluster.takesFaults) return
     // Pause, so that the message is still in flight when the user picks a fault for it.
     if (pointed.target.kind === 'message') run.controls.pause()
@@ -36,47 +36,47 @@ export function useGraphPointer(
     const node = nodeOf(target)
     return node !== null && found.kind !== 'message' ? { kind: 'node', node } : found
   }
-  const letGo = (): void => {
+  const cancelLongPress = (): void => {
     clearTimeout(touch.current?.timer)
     touch.current = null
   }
 
   return {
     onPointerDown(event) {
-      letGo()
+      cancelLongPress()
       if (event.pointerType === 'mouse' || !event.isPrimary) return
       // React clears `currentTarget` after dispatch, so the timer needs a copy.
       const spot = { ...event }
       const timer = window.setTimeout(() => {
         swallowClick()
-        point({ target: targetOf(spot, 'touch'), x: spot.clientX, y: spot.clientY })
-      }, LONG_MS)
+        openMenuFor({ target: targetOf(spot, 'touch'), x: spot.clientX, y: spot.clientY })
+      }, LONG_PRESS_MS)
       touch.current = { x: event.clientX, y: event.clientY, timer }
     },
     onPointerMove(event) {
       const { x, y } = touch.current ?? { x: event.clientX, y: event.clientY }
-      if (Math.hypot(event.clientX - x, event.clientY - y) > SLACK_PX) letGo()
+      if (Math.hypot(event.clientX - x, event.clientY - y) > SLACK_PX) cancelLongPress()
       if (event.pointerType !== 'mouse' || event.buttons !== 0) return
       const target = targetOf(event, 'mouse')
       renderer.current?.highlight(target)
       event.currentTarget.dataset.over = target.kind
     },
-    onPointerUp: letGo,
+    onPointerUp: cancelLongPress,
     // The system has taken over the pointer for its own gesture.
-    onPointerCancel: letGo,
+    onPointerCancel: cancelLongPress,
     onPointerLeave(event) {
       renderer.current?.highlight(null)
       event.currentTarget.dataset.over = ''
     },
     onContextMenu(event) {
       event.preventDefault()
-      letGo()
+      cancelLongPress()
       // A menu opened by keyboard has no pointer position.
       const focused = event.button === 2 ? null : nodeOf(event.target)
       const at =
         focused === null ? { x: event.clientX, y: event.clientY } : elementCentre(event.target as Element)
       const target: MenuTarget = focused === null ? targetOf(event, 'mouse') : { kind: 'node', node: focused }
-      point({ target, ...at })
+      openMenuFor({ target, ...at })
     },
     onClick(event) {
       if (event.target instanceof Element && event.target.closest('.timeout-handle')) return
@@ -88,7 +88,7 @@ export function useGraphPointer(
         return
       const target = targetOf(event, 'mouse')
       if (target.kind === 'message' || target.kind === 'link')
-        point({ target, x: event.clientX, y: event.clientY })
+        openMenuFor({ target, x: event.clientX, y: event.clientY })
       // Clicking a node's list selects the node, just as clicking its button does.
       const isOnList = event.target instanceof Element && event.target.closest('button, .cut-layer') === null
       const cluster = renderer.current?.input?.cluster
@@ -102,16 +102,16 @@ export function useGraphPointer(
  * Suppresses the click that ends a long press, which might otherwise land on the menu that has just opened.
  */
 function swallowClick(): void {
-  const over = new AbortController()
-  const { signal } = over
+  const controller = new AbortController()
+  const { signal } = controller
   const swallow = (event: Event): void => {
     event.stopPropagation()
     event.preventDefault()
-    over.abort()
+    controller.abort()
   }
   window.addEventListener('click', swallow, { capture: true, signal })
   for (const next of ['pointerdown', 'keydown'])
-    window.addEventListener(next, () => over.abort(), { capture: true, signal })
+    window.addEventListener(next, () => controller.abort(), { capture: true, signal })
 }
 
 /** Returns the node whose button contains the target, or null. */

@@ -6,8 +6,8 @@ import { requestPaint, usePainter } from '../../ui/painters.ts'
 import { pixelRatio, useCanvasHost } from '../canvas/use-canvas-host.ts'
 import { usePictureSource } from '../canvas/use-picture-source.ts'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
+import { watchPlotArea } from './plot-area.ts'
 import { createGraphRenderer, type GraphRenderer, type PageContext } from './renderer.ts'
-import { watchRoom } from './room.ts'
 import { radiusOf, type SceneInput } from './scene-input.ts'
 
 /**
@@ -24,20 +24,20 @@ export function useRenderer(
   const renderer = useRef<GraphRenderer | null>(null)
   const context = useRef(page)
   context.current = page
-  const glides = !useMedia(REDUCED_MOTION)
+  const isAnimated = !useMedia(REDUCED_MOTION)
 
   useEffect(() => {
     const box = stage.current
     const [messageCanvas, canvas] = box?.querySelectorAll('canvas') ?? []
     const texts = box?.querySelector<SVGElement>('.graph-text')
-    const room = box?.querySelector<HTMLElement>('.graph-room')
-    if (!box || !canvas || !messageCanvas || !texts || !room) return
-    const created = createGraphRenderer(peek(run), { canvas, messageCanvas, texts, room })
+    const plotArea = box?.querySelector<HTMLElement>('.graph-room')
+    if (!box || !canvas || !messageCanvas || !texts || !plotArea) return
+    const created = createGraphRenderer(peek(run), { canvas, messageCanvas, texts, plotArea })
     created.resize({ width: box.clientWidth || 1, height: box.clientHeight || 1 }, pixelRatio())
     renderer.current = created
     // Reset the layout after opening a link, so that the picture does not depend on earlier frames.
-    void run.opened.then(created.forget)
-    const stopWatching = watchRoom(room, created.remeasure)
+    void run.opened.then(created.resetLayout)
+    const stopWatching = watchPlotArea(plotArea, created.remeasure)
     return () => {
       stopWatching()
       renderer.current = null
@@ -55,7 +55,7 @@ export function useRenderer(
   usePainter(() => {
     const [box, current] = [stage.current, renderer.current]
     // Request another frame after each one that painted, until nothing changes any more.
-    if (current?.paint(context.current, glides)) requestPaint()
+    if (current?.paint(context.current, isAnimated)) requestPaint()
     const input = current?.input
     if (!box || !input) return
     if (box.dataset.level !== input.level) box.dataset.level = input.level

@@ -116,7 +116,7 @@ export function useZoom(
 }
 
 function isResized(before: Viewport, now: Viewport): boolean {
-  return before.room.width !== now.room.width || before.room.height !== now.room.height
+  return before.plotArea.width !== now.plotArea.width || before.plotArea.height !== now.plotArea.height
 }
 
 function constrained({ k, x, y }: ZoomTransform, { clientWidth, clientHeight }: HTMLElement): ZoomTransform {

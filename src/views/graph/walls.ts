@@ -100,10 +100,10 @@ function wallBetween(
   const pointAt = (across: number): Point => ({ x: at * dx - across * dy, y: at * dy + across * dx })
   const middle = (first + last) / 2
   // End the wall before it reaches the controls or the caption. A zoomed picture extends under them anyway.
-  const isInRoom = (across: number): boolean =>
-    viewport.zoom.k > 1 || contains(viewport.room, pointAt(across))
+  const isInPlotArea = (across: number): boolean =>
+    viewport.zoom.k > 1 || contains(viewport.plotArea, pointAt(across))
   const ends = [-1, 1].flatMap((sign) => {
-    const [reach] = bisect(0, last - middle + overhang, 0.5, (length) => isInRoom(middle + sign * length))
+    const [reach] = bisect(0, last - middle + overhang, 0.5, (length) => isInPlotArea(middle + sign * length))
     const { x, y } = pointAt(middle + sign * reach)
     return [x, y]
   })

@@ -20,7 +20,7 @@ import {
 } from '../../sim/core/members/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
-import { UPDATE_INKS } from '../graph/layers/news.ts'
+import { UPDATE_INKS } from '../graph/layers/past-messages.ts'
 import { marksOf } from '../graph/marks.ts'
 import { styleOf } from '../graph/styles.ts'
 import { type Mark, matrixLegendItems } from '../matrix/legend-items.ts'

@@ -13,7 +13,7 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { WholeWords } from '../../ui/whole-words.tsx'
-import { inkOfHop } from '../graph/layers/news.ts'
+import { inkOfHop } from '../graph/layers/past-messages.ts'
 import { marksOf } from '../graph/marks.ts'
 
 interface Props extends LiveProps {

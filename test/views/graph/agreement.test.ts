@@ -171,7 +171,7 @@ test('there are no bubbles where the picture is one node’s view', async () => 
   run.viewState.set({ observer: 5 })
   const picture = await drawGraph(run)
   expect(groupsIn(picture)).toEqual([])
-  expect(picture.input.viewport.room.width).toBe(SCREENS.laptop.area.width)
+  expect(picture.input.viewport.plotArea.width).toBe(SCREENS.laptop.area.width)
   expect(
     picture.scene.shapes.filter(({ shape }) => shape === 'arc'),
     'its timers',

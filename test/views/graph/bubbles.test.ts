@@ -12,10 +12,10 @@ import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { isLabel } from '../../../src/ui/draw/shape.ts'
 import { sampleBubble } from '../../../src/views/graph/bubble-shapes.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
-import { crossBoxes, newsArrows, pathBoxes } from '../../../src/views/graph/layers/news.ts'
 import { nodeShapes } from '../../../src/views/graph/layers/nodes.ts'
 import { nameTags } from '../../../src/views/graph/layers/outlines.ts'
-import { sharedShades } from '../../../src/views/graph/layers/shared-bubbles.ts'
+import { crossBoxes, hopArrows, pathBoxes } from '../../../src/views/graph/layers/past-messages.ts'
+import { sharedTints } from '../../../src/views/graph/layers/shared-bubbles.ts'
 import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
 import { publishMarks } from '../../../src/views/graph/marks.ts'
 import { wholePicture } from '../../../src/views/graph/scene.ts'
@@ -40,7 +40,7 @@ async function openAt(tick, raw = {}) {
 }
 
 function placed({ input }) {
-  const arrows = newsArrows(input)
+  const arrows = hopArrows(input)
   const names = nameTags(input).filter(isLabel).map(boxOfLabel)
   const all = bubblesOf(input, [...names, ...crossBoxes(input, arrows), ...pathBoxes(input, arrows)])
   return {
@@ -276,7 +276,7 @@ test('the signs differ without colour, and the keys show them only where they ar
 
 test('a killed node lies outside the shade of those who believe it alive', async () => {
   const { input } = await drawGraph(await openAt(180, { actions: [KILL] }))
-  const [{ points }] = sharedShades(input)
+  const [{ points }] = sharedTints(input)
   const corners = range(0, points.length, 2).map((index) => points.slice(index, index + 2))
   /** The winding number, by which both the canvas and SVG fill a polygon. */
   const isShaded = ({ x, y }) => {

@@ -7,7 +7,7 @@ import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { contains, distance } from '../../../src/ui/draw/geometry.ts'
 import { spreadShapes } from '../../../src/views/graph/layers/spread.ts'
 import { exportedCaption, keyRow } from '../../../src/views/graph/picture-key.ts'
-import { wayBetween } from '../../../src/views/graph/routes.ts'
+import { curveBetween } from '../../../src/views/graph/routes.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
 import { slowTest } from '../../support/cases.ts'
@@ -52,8 +52,8 @@ test.each([
 slowTest('a call from n0 to any node stays on the stage, and crosses no other node', async () => {
   const { input } = await draw(90)
   for (const to of NODES.slice(1)) {
-    const points = range(0, 1, 0.005).map((share) => pointOn(wayBetween(input, 0, to), share))
-    expect(points.every((point) => contains(input.viewport.room, point))).toBe(true)
+    const points = range(0, 1, 0.005).map((share) => pointOn(curveBetween(input, 0, to), share))
+    expect(points.every((point) => contains(input.viewport.plotArea, point))).toBe(true)
     const others = input.positions.filter((_, node) => node !== 0 && node !== to)
     expect
       .soft(

@@ -244,7 +244,7 @@ test.each(someOf([12, 40], 1))(
     }
     const { run, stage, step, until } = watch(raw)
     await until(26)
-    stage.forget()
+    stage.reset()
     expect(step().positions).toEqual((await drawGraph(run)).input.positions)
   },
 )

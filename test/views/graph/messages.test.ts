@@ -6,8 +6,8 @@ import { targetAt } from '../../../src/views/graph/hit-test.ts'
 import { flyingCopies } from '../../../src/views/graph/layers/cards.ts'
 import { cutLinks, sideTints } from '../../../src/views/graph/layers/faults.ts'
 import { messagePosition } from '../../../src/views/graph/layers/messages.ts'
-import { sharedShades } from '../../../src/views/graph/layers/shared-bubbles.ts'
-import { wayBetween } from '../../../src/views/graph/routes.ts'
+import { sharedTints } from '../../../src/views/graph/layers/shared-bubbles.ts'
+import { curveBetween } from '../../../src/views/graph/routes.ts'
 import { depthBehind } from '../../../src/views/graph/walls.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -100,7 +100,7 @@ test.each([5, 10, 16])(
     for (const tick of [105, 400]) {
       await drawAt(run, tick)
       const { input } = await drawGraph(run)
-      const tints = [...sideTints(input), ...sharedShades(input)].map(({ points }) =>
+      const tints = [...sideTints(input), ...sharedTints(input)].map(({ points }) =>
         range(0, points.length, 2).map((at) => points.slice(at, at + 2)),
       )
       expect(tints).toHaveLength(2)
@@ -114,7 +114,7 @@ test.each([5, 10, 16])(
         expect(tinted).toContainEqual(own)
         for (const node of own)
           expect(depthBehind(wall, input.positions[node])).toBeGreaterThan(2 * input.radius)
-        const ways = cross(own, own, (from, to) => wayBetween(input, from, to))
+        const ways = cross(own, own, (from, to) => curveBetween(input, from, to))
         const points = cross(ways, range(0, 1, 0.1), pointOn)
         expect(min(points, (point) => depthBehind(wall, point))).toBeGreaterThan(input.radius)
       }

@@ -16,7 +16,7 @@ import { ringsShown } from '../../../src/views/graph/layers/ring.ts'
 import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
 import { publishMarks } from '../../../src/views/graph/marks.ts'
 import { linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
-import { wayBetween } from '../../../src/views/graph/routes.ts'
+import { curveBetween } from '../../../src/views/graph/routes.ts'
 import { graphScene } from '../../../src/views/graph/scene.ts'
 import { sceneInputOf } from '../../../src/views/graph/scene-input.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
@@ -212,7 +212,7 @@ test('after a rerun or a jump, the same simulation moves the nodes on from where
   const rerun = await openAt({ nodes: 12, actions, params: { ...params, tFailMs: 6000 } }, 290)
   const stepRerun = (elapsedMs) =>
     stage.step(readTracedCluster(rerun, en), rerun.viewState.get(), apart.viewport, elapsedMs)
-  stage.forget()
+  stage.reset()
   const next = stepRerun(FRAME_MS)
   expect(next.layout).toBe(apart.layout)
   while (!stage.isAtRest) stepRerun(FRAME_MS)
@@ -369,13 +369,13 @@ test('the links of a ring snap too, and a jump replays no snap', async () => {
   await drawAt(run, 200)
   step(AT_ONCE)
   await drawAt(run, 300)
-  stage.forget()
+  stage.reset()
   expect(step(FRAME_MS).progress.snaps.size).toBe(0)
 })
 
 test('a message bends round a third node, and is straight where there is none', async () => {
   const { input } = await drawGraph(await openAt({ nodes: 12 }, 80))
-  const middleOf = (a, b) => pointOn(wayBetween(input, a, b), 0.5)
+  const middleOf = (a, b) => pointOn(curveBetween(input, a, b), 0.5)
   expect(distance(middleOf(11, 1), input.positions[0])).toBeGreaterThan(2.5 * input.radius)
   expect(middleOf(0, 6).x).toBeCloseTo(input.positions[0].x)
 })

@@ -15,8 +15,8 @@ import { messagesSentBetween } from '../../../src/sim/trace/queries/sent-message
 import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { arrangeChoices } from '../../../src/views/graph/arrangements.ts'
-import { newsArrows } from '../../../src/views/graph/layers/news.ts'
 import { ringedNode } from '../../../src/views/graph/layers/outlines.ts'
+import { hopArrows } from '../../../src/views/graph/layers/past-messages.ts'
 import { keyRow, linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { share, slowTest } from '../../support/cases.ts'
@@ -151,7 +151,7 @@ describe('at rest among twelve nodes', () => {
       const picture = await drawGraph(await openAt(tick, CRASH[1]), ...WITH_SENTENCES)
       const { input } = picture
       expect([input.calls, input.messages]).toEqual([[], []])
-      expect(newsArrows(input).map(({ hop }) => hop)).toEqual(input.path)
+      expect(hopArrows(input).map(({ hop }) => hop)).toEqual(input.path)
       expect([input.path[0].from, input.path.at(-1).to]).toEqual([5, ringedNode(input)])
       expect(input.path.map(({ number }) => number)).toEqual([1, null, 2])
       expect(numbersIn(picture)).toEqual(['1', '2'])
@@ -232,7 +232,7 @@ describe('at rest among twelve nodes', () => {
   test.each([AFTER_LOSS, SUSPICION])('no cross lies on another arrow at tick %i', async (tick, raw) => {
     const run = await openAt(tick, raw)
     for (const screen of [SCREENS.laptop, SCREENS['small laptop']]) {
-      const arrows = newsArrows((await drawGraph(run, screen)).input)
+      const arrows = hopArrows((await drawGraph(run, screen)).input)
       const crosses = arrows.filter(({ hop }) => hop.isLost)
       expect(crosses.length).toBeGreaterThan(0)
       for (const cross of crosses) {

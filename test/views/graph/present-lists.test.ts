@@ -104,7 +104,7 @@ test.each(Object.keys(SCREENS))(
       )
       expect([card, ...lists, ...bodies].filter((box) => overlaps(note, box, -1))).toEqual([])
       expect(overlaps(note, card, 5)).toBe(true)
-      expect(encloses(input.viewport.room, note)).toBe(true)
+      expect(encloses(input.viewport.plotArea, note)).toBe(true)
       notes++
     }
     expect(notes).toBeGreaterThan(0)

@@ -54,10 +54,10 @@ const coveredNodes = ({ positions, radius }, box) =>
   range(positions.length).filter((node) => distanceToBox(positions[node], box) < radius - 1)
 
 function hiddenParts(input) {
-  const { room, tools } = input.viewport
+  const { plotArea, tools } = input.viewport
   return input.positions
     .flatMap((at, node) => [squareAt(at, input.radius), listBoxOf(input, node) ?? []].flat())
-    .filter((box) => !encloses(room, box) || tools.some((tool) => overlaps(box, tool)))
+    .filter((box) => !encloses(plotArea, box) || tools.some((tool) => overlaps(box, tool)))
 }
 
 test('twelve nodes span half of a 650 pixel window, with a sentence each', async () => {
@@ -122,7 +122,7 @@ test.each(someOf([12, 5, 8, 20, 24], 1))(
         const boxes = range(nodes).flatMap((node) => listBoxOf(input, node) ?? [])
         const misplaced = boxes.filter(
           (box, at) =>
-            !encloses(viewport.room, box) ||
+            !encloses(viewport.plotArea, box) ||
             [...viewport.tools, ...boxes.slice(0, at)].some((other) => overlaps(box, other)),
         )
         expect(misplaced, `tick ${tick}`).toEqual([])
@@ -208,7 +208,7 @@ describe.each(someOf(Object.keys(ROOMS), 1))('at %s', (name) => {
     'in Next step among %i nodes, no frame covers the sender or the receiver',
     async (nodes) => {
       const run = await open(nodes)
-      const hasGaps = viewport.room.width > 600 || nodes === 5
+      const hasGaps = viewport.plotArea.width > 600 || nodes === 5
       for (const _ of range(IS_FULL ? 2 * nodes : 2)) {
         const input = await nextStep(run, viewport)
         const { from, to } = input.cluster.merge.flight

@@ -54,7 +54,7 @@ export function stanceBody(at: Point, r: number, { kind, belief, isWrong, left }
 }
 
 /** The same in a suspicion's tree. There the timer is a bar, and the member's label says whether the belief is wrong. */
-export function branchBody(at: Point, r: number, stance: Stance): Shape {
+export function treeBody(at: Point, r: number, stance: Stance): Shape {
   if (!accuses(stance)) return disc(at, r, 'paper', 'soft')
   const { fill, isSolid } = lookOf(stance.belief)
   return { ...disc(at, r, fill, fill, 1.5), tint: isSolid ? 0.75 : 0.5 }

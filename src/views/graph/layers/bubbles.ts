@@ -36,7 +36,7 @@ import { sharedBubble, signKey } from './shared-bubbles.ts'
 /** Lengths are in pixels at scale 1. */
 const TAIL = 5
 const MAX_OUTSIDE_TAIL = 40
-const TEXT_SIZES = { truth: 14, compactTruth: 11.5, label: 11, words: 12, crowdWords: 10.5 }
+const TEXT_SIZES = { truth: 14, compactTruth: 11.5, label: 11, words: 12, compactWords: 10.5 }
 /** Signs shrink when the nodes are closer than this. */
 const FULL_SIGN_SPACING = 27
 
@@ -90,22 +90,22 @@ function truthLabel(board: Board, node: number): Bubble | null {
     : `${name} ${cluster.note(node)}`
   if (node !== cluster.focus || cluster.topicSides) {
     const tag = textTag({ text, size: TEXT_SIZES.label, bold: true }, board.scale, { ink: 'soft' })
-    return label(board, node, 'truth', balloon(tag, 'soft'))
+    return placeBubble(board, node, 'truth', balloon(tag, 'soft'))
   }
   const fill = TRUTH_FILLS[cluster.state(node)] ?? 'ink'
   const size = TEXT_SIZES[board.isCompact ? 'compactTruth' : 'truth']
   const style = { fill, lineHeight: 1.4 * size, padding: { x: 7, y: 0 } } as const
   const tag = textTag({ text, size, ink: 'paper', bold: true }, board.scale, style)
-  return label(board, node, 'truth', balloon(tag, fill))
+  return placeBubble(board, node, 'truth', balloon(tag, fill))
 }
 
 /** A bubble that has no room says less. A node that accuses nobody needs no reason, and has no sign. */
 function ownBubble(board: Board, stance: Stance, form: Speech['form']): Bubble[] {
   const worded =
     (form === 'reasons' && accuses(stance) && reasonBubble(board, stance)) ||
-    (form !== 'signs' && words(board, stance))
+    (form !== 'signs' && shortBubble(board, stance))
   if (worded) return [worded]
-  return accuses(stance) ? [sign(board, stance, form !== 'signs')] : []
+  return accuses(stance) ? [symbolBubble(board, stance, form !== 'signs')] : []
 }
 
 /** It names its node, because it may have to stand some way off. */
@@ -113,7 +113,7 @@ function reasonBubble(board: Board, stance: Stance): Bubble | null {
   const { cluster, t } = board.input
   const claim = t.sentences.one(stance.node, wordingOf(board.input, stance)[0] as string)
   const style = { scale: board.scale, isCompact: board.isCompact || isCrowd(cluster) }
-  return label(
+  return placeBubble(
     board,
     stance.node,
     'reason',
@@ -142,12 +142,12 @@ function placesAround({ input, positions, area }: Board, node: number, gap: numb
  * Places a label as close to its node as it can be without covering anything. Open ground is better than a gap between a
  * honeycomb's rows, and a longer tail is better than a place inside a ring.
  */
-function label(board: Board, node: number, form: Bubble['form'], text: Balloon): Bubble | null {
+function placeBubble(board: Board, node: number, form: Bubble['form'], text: Balloon): Bubble | null {
   const { input, positions, bodies, taken, area, scale } = board
   const nearest = input.radius + TAIL * scale
   const placesUpTo = (gap: number): Box[] =>
     range(nearest, gap, 9).flatMap((each) => placesAround(board, node, each, text))
-  const onOpenGround = (): Box | undefined => {
+  const clearOfNeighbours = (): Box | undefined => {
     const others = positions.filter((_, other) => other !== node)
     const surroundings = others.map((other) => squareAt(other, 0.5 * input.spacing))
     return firstClear(placesAround(board, node, nearest, text), [...taken, ...surroundings], area)
@@ -163,7 +163,7 @@ function label(board: Board, node: number, form: Bubble['form'], text: Balloon):
     )
   }
   const place =
-    (input.layout.isHoneycomb ? onOpenGround() : outside()) ??
+    (input.layout.isHoneycomb ? clearOfNeighbours() : outside()) ??
     firstClear(placesUpTo(area.height / 2), [...taken, ...bodies], area) ??
     // A fact must be shown, even at the cost of covering something.
     (form === 'truth' && placesAround(board, node, nearest, text)[0])
@@ -177,7 +177,7 @@ function wordingOf({ cluster, t }: SceneInput, stance: Stance): readonly string[
 }
 
 /** Returns null if the words have no room right beside the node. */
-function words(board: Board, stance: Stance): Bubble | null {
+function shortBubble(board: Board, stance: Stance): Bubble | null {
   const { input, positions, bodies, taken, area, scale } = board
   const { node } = stance
   const isSmall = board.isCompact || isCrowd(input.cluster)
@@ -186,7 +186,7 @@ function words(board: Board, stance: Stance): Bubble | null {
   const wording = wordingOf(input, stance)
   for (const text of isSmall ? wording.slice(-1) : wording) {
     const bubble = wordBubble(
-      [{ text, size: TEXT_SIZES[isSmall ? 'crowdWords' : 'words'] }],
+      [{ text, size: TEXT_SIZES[isSmall ? 'compactWords' : 'words'] }],
       stance.belief,
       style,
     )
@@ -203,7 +203,7 @@ function words(board: Board, stance: Stance): Bubble | null {
 }
 
 /** Signs do not meet each other, so only words need to know where they are. */
-function sign(board: Board, stance: Stance, isAmongWords: boolean): Bubble {
+function symbolBubble(board: Board, stance: Stance, isAmongWords: boolean): Bubble {
   const { input, positions, taken, scale } = board
   const size = scaled(SIGN_SIZE, Math.min(scale, input.spacing / FULL_SIGN_SPACING))
   const placeAt = (way: Point): Box =>

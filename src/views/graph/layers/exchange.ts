@@ -26,9 +26,9 @@ import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { type TextBox, textTag } from '../../../ui/draw/text-box.ts'
 import { clearPlace, flightBetween, hidesNode } from '../card-placement.ts'
 import { squareAt } from '../layout/list-placement.ts'
-import { eased, routeBetween, shareFlown } from '../routes.ts'
+import { eased, routeBetween, routeFraction } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
-import { type Landing, landingOf } from '../tables/landing.ts'
+import { type MergeBlock, mergeBlockOf } from '../tables/merge-block.ts'
 import type { TableInput } from '../tables/table.ts'
 import { badgeShapes } from './badges.ts'
 import { listBoxesOf, listBoxOf, listShapes } from './lists.ts'
@@ -71,22 +71,22 @@ export function exchangeScene(
   const { t, cluster, level, progress } = input
   const { flight, isLost, sentChanges } = merge
   const { from, to } = flight
-  const whole = landingOf(input, tables, merge)
+  const whole = mergeBlockOf(input, tables, merge)
   // A message to a node that is down travels the whole way. Any other lost message stops half-way.
   const reach = isLost && merge.merged.frame.up[to] === 1 ? LOST_AT : 1
   const route = routeBetween(input, from, to)
-  const end = pointOn(route, shareFlown(input, route, reach))
+  const end = pointOn(route, routeFraction(input, route, reach))
   const ownBox = listBoxOf(input, to)
   const isMovedList = whole.list !== null && level === 'table' && ownBox !== null
-  const place = (landing: Landing) => ({
-    landing,
-    ...restingPlaces(input, merge, landing, end, isMovedList ? ownBox : null, labels),
+  const place = (mergeBlock: MergeBlock) => ({
+    mergeBlock,
+    ...restingPlaces(input, merge, mergeBlock, end, isMovedList ? ownBox : null, labels),
   })
   let placed = place(whole)
   const gap = distance(placed.card, placed.block)
   if (placed.card.y !== placed.block.y || gap > placed.card.width) {
     // Row beside row, the card needs no names, and without them it may fit there, or much nearer.
-    const narrow = place(landingOf(input, tables, merge, { omitsNames: true }))
+    const narrow = place(mergeBlockOf(input, tables, merge, { omitsNames: true }))
     const isInLine = narrow.card.y === narrow.block.y
     if (isInLine && distance(narrow.card, narrow.block) < gap / 2) placed = narrow
   }
@@ -94,11 +94,11 @@ export function exchangeScene(
   for (const form of mayShrink ? COMPACT_FORMS : []) {
     const isTooSmall = form.compactScale < 1 && form.compactScale * whole.scale < 1
     if (isTooSmall || !hidesNode(input, placed.block)) break
-    const compact = place(landingOf(input, tables, merge, form))
+    const compact = place(mergeBlockOf(input, tables, merge, form))
     if (!hidesNode(input, compact.block)) placed = compact
   }
-  const { landing, block, card } = placed
-  const { scale, copy, list, anchor } = landing
+  const { mergeBlock, block, card } = placed
+  const { scale, copy, list, anchor } = mergeBlock
 
   const lifted = LIFTED * eased(progress.step, ...LIFT)
   const flown = eased(progress.step, ...FLIGHT)
@@ -135,10 +135,10 @@ export function exchangeScene(
     const listBox = isMovedList
       ? flightBetween(input, centreOf(ownBox), listRest, [from, to])(eased(progress.step, 0, FLIGHT[0] + 0.1))
       : listRest
-    add('receiver', t.merge.receiver(to), drawn(listBox, list.width, landing.drawList))
+    add('receiver', t.merge.receiver(to), drawn(listBox, list.width, mergeBlock.drawList))
     covers.push(listBox)
   }
-  add('message', t.merge.message, drawn(copyBox, copy.width, landing.drawCopy))
+  add('message', t.merge.message, drawn(copyBox, copy.width, mergeBlock.drawCopy))
   if (merge.sentNote) {
     const lists = listBoxesOf(input, isMovedList ? [from] : [from, to])
     const texts = [...lists, ...labels, ...(listRest ? [listRest] : [])]
@@ -153,7 +153,7 @@ export function exchangeScene(
   add(
     'steps',
     null,
-    drawn(block, landing.size.width, (pen) => landing.drawSteps(pen, merged, copyAt)),
+    drawn(block, mergeBlock.size.width, (pen) => mergeBlock.drawSteps(pen, merged, copyAt)),
   )
   return { covers, groups }
 }
@@ -173,7 +173,7 @@ function placeTab(
   card: Box,
   texts: readonly Box[],
 ): Box {
-  const { room, tools = [] } = input.viewport
+  const { plotArea, tools = [] } = input.viewport
   const places = cross(
     [card.y + card.height, card.y - height],
     [card.x + card.width - width, card.x],
@@ -184,9 +184,9 @@ function placeTab(
   const route = routeBetween(input, ...involved)
   const arrow = ARROW_SHARES.map((share) => squareAt(pointOn(route, share), 6))
   return (
-    firstClear(places, [...bodies, ...tools, ...texts, ...arrow], room) ??
-    firstClear(places, [...bodies, ...tools, ...texts], room) ??
-    firstClear(places, [...ends, ...tools, ...texts], room) ??
+    firstClear(places, [...bodies, ...tools, ...texts, ...arrow], plotArea) ??
+    firstClear(places, [...bodies, ...tools, ...texts], plotArea) ??
+    firstClear(places, [...ends, ...tools, ...texts], plotArea) ??
     clearPlace(input, places[0] as Box, { involved, texts: [card, ...texts] })
   )
 }
@@ -198,14 +198,14 @@ function placeTab(
 function restingPlaces(
   input: SceneInput,
   { flight }: Merge,
-  landing: Landing,
+  mergeBlock: MergeBlock,
   end: Point,
   replaced: Box | null,
   labels: readonly Box[],
 ): { readonly block: Box; readonly card: Box } {
   const { from, to } = flight
-  const { scale, list } = landing
-  const size = scaled(landing.size, scale)
+  const { scale, list } = mergeBlock
+  const size = scaled(mergeBlock.size, scale)
   const lists = listBoxesOf(input, replaced ? [from] : [from, to])
   const route = routeBetween(input, from, to)
   const wanted =
@@ -215,7 +215,7 @@ function restingPlaces(
     texts: [...lists, ...labels, ...(list ? [] : [squareAt(end, 10)])],
     arrow: ARROW_SHARES.map((share) => pointOn(route, share)),
   }
-  const cardSize = scaled(landing.copy, scale)
+  const cardSize = scaled(mergeBlock.copy, scale)
   const block = clearPlace(input, { ...wanted, ...size }, obstacles)
   const bodies = input.positions.map((position) => squareAt(position, input.radius))
   // A merge can add rows, with which the table would reach over its own node.
@@ -226,9 +226,9 @@ function restingPlaces(
     input.viewport.zoom.k === 1
   if (!mayStay || distance(block, wanted) < replaced.width) return { block, card: { ...block, ...cardSize } }
   // So far away, the table would seem to be another node's. A phone may still have room at the table's own height.
-  const { room, tools = [] } = input.viewport
+  const { plotArea, tools = [] } = input.viewport
   const shifted = range(0, replaced.width / 2).map((shift) => ({ ...wanted, ...size, x: wanted.x + shift }))
-  const inLine = firstClear(shifted, [...bodies, ...tools, ...obstacles.texts], room)
+  const inLine = firstClear(shifted, [...bodies, ...tools, ...obstacles.texts], plotArea)
   if (inLine) return { block: inLine, card: { ...inLine, ...cardSize } }
   // Otherwise the table stays, and the card gives up lining up with it.
   const card = clearPlace(

@@ -11,7 +11,7 @@ import { type Curve, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, directionOf, distance, offsetFrom } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
 import { BOTH_ALIVE, isGivenUp, type Link, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
-import { curved, wayBetween } from '../routes.ts'
+import { curveBetween, curved } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { endKey } from '../transitions.ts'
 import { accusationsIn } from './accusations.ts'
@@ -43,14 +43,14 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
   )
   const timedOut = timeouts.map(({ observer, member }) => endKey(observer, member))
   // In a large cluster, the stubs of many links would cover the nodes.
-  const hasRoom = cluster.size <= MAX_FULLY_LINKED
+  const isSmall = cluster.size <= MAX_FULLY_LINKED
   const isTimedOut = ({ a, b }: Link): boolean =>
     timedOut.length > 0 &&
-    (hasRoom || timedOut.length <= MAX_SNAPPING) &&
+    (isSmall || timedOut.length <= MAX_SNAPPING) &&
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
   // A partition is about no one member.
-  const focus =
-    observer ?? ((layout.isHoneycomb && cluster.lists) || cluster.topicSides ? null : cluster.focus)
+  const hasNoFocus = (layout.isHoneycomb && cluster.lists) || cluster.topicSides
+  const focus = observer ?? (hasNoFocus ? null : cluster.focus)
   const isAboutAll = !input.speech || cluster.topicSides !== undefined
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
@@ -63,7 +63,7 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
       return isOverdue ? link : { a, b, states: BOTH_ALIVE }
     }
     const isSnapping = progress.snaps.has(endKey(a, b)) || progress.snaps.has(endKey(b, a))
-    return isSnapping && (isAboutFocus || (hasRoom && isAboutAll)) ? link : []
+    return isSnapping && (isAboutFocus || (isSmall && isAboutAll)) ? link : []
   }
   if (observer !== null)
     return cluster.order
@@ -72,19 +72,19 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
   // A mesh's links would hide the arrows of a followed update. Those of another topology explain them.
   if (cluster.spread && cluster.topology.shape === 'mesh') return []
   const links = layout.links.flatMap(shown)
-  if (hasRoom) return links
+  if (isSmall) return links
   const isFew = links.filter((link) => !isHealthy(link)).length <= MAX_SAMPLED
   const every = Math.ceil(links.length / MAX_SAMPLED)
   // Sample by a hash of the pair, so that a link does not flicker when others appear or disappear.
   const isSampled = ({ a, b }: Link): boolean => ((0.7549 * a + 0.5698 * b) % 1) * every < 1
-  return links.filter((link) => isSampled(link) || (isFew && !isHealthy(link)) || givesShape(input, link))
+  return links.filter((link) => isSampled(link) || (isFew && !isHealthy(link)) || showsTopology(input, link))
 }
 
 /**
  * Whether a link is one that shows the topology's shape, as opposed to a link in a mesh or a grid's random
  * shortcut.
  */
-function givesShape({ cluster, layout }: SceneInput, { a, b }: Link): boolean {
+function showsTopology({ cluster, layout }: SceneInput, { a, b }: Link): boolean {
   const { shape } = cluster.topology
   const positions = layout.homes ?? layout.positions
   if (shape === 'subnets') return b === secondSubnet(cluster.size) && a === b - 1
@@ -100,8 +100,8 @@ export function highlightShapes(input: SceneInput): Shape[] {
 
 export function mutualShapes(input: SceneInput, isWanted = (_link: Link): boolean => true): Shape[] {
   const links = mutualLinks(input).filter(isWanted)
-  const troubled = links.filter((link) => !isHealthy(link))
-  return [...healthyShapes(input, links.filter(isHealthy)), ...troubledShapes(input, troubled)]
+  const unhealthy = links.filter((link) => !isHealthy(link))
+  return [...healthyShapes(input, links.filter(isHealthy)), ...unhealthyShapes(input, unhealthy)]
 }
 
 function straight(
@@ -128,7 +128,7 @@ function outlineWidth({ radius, viewport }: SceneInput): number {
 
 function healthyShapes(input: SceneInput, links: readonly Link[]): Shape[] {
   const pairs: Record<'mesh' | 'outline', NodePair[]> = { mesh: [], outline: [] }
-  for (const link of links) pairs[givesShape(input, link) ? 'outline' : 'mesh'].push([link.a, link.b])
+  for (const link of links) pairs[showsTopology(input, link) ? 'outline' : 'mesh'].push([link.a, link.b])
   return [
     straight(input, pairs.mesh, 'soft', 1, healthyOpacity(input)),
     straight(input, pairs.outline, 'soft', 1.5 * outlineWidth(input), 0.22),
@@ -145,7 +145,7 @@ function bowed([start, control, end]: Curve, by: number): Curve {
   return [start, offsetFrom(control, directionOf(start, end), 0, by), end]
 }
 
-function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
+function unhealthyShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   const { cluster, viewport, progress } = input
   // For real logs, skip the links along which an accusation's arrow is drawn.
   const accused = new Set(accusationsIn(cluster).map(({ from, to }) => endKey(from, to)))
@@ -155,7 +155,7 @@ function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   const [overdue, stubs]: [Curve[], Curve[]] = [[], []]
   for (const link of links) {
     const { a, b } = link
-    const way = wayBetween(input, a, b)
+    const way = curveBetween(input, a, b)
     if (!isSnapped(link)) {
       overdue.push(arrows.includes(endKey(a, b)) ? bowed(way, BOW * input.radius) : way)
       continue

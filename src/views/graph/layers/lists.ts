@@ -35,7 +35,7 @@ export function listBoxOf(input: SceneInput, node: number): Box | null {
   // Draw no label for a running member at the dial's centre. Its entry for itself says nothing, and space
   // there is tight.
   if (layoutName === 'age' && node === cluster.metric.centre && cluster.state(node) === 'running') return null
-  const isNote = level === 'number' ? input.formats.gone.includes(node) : !showsOwnList(input, node)
+  const isNote = level === 'number' ? input.formats.failed.includes(node) : !showsOwnList(input, node)
   const size = isNote ? noteSize(sizes, node) : sizes.sizeOf(node)
   return listBox(positionOf(input, node), labelSide, scaled(size, scale), radiusOf(input, node), sizes.reach)
 }
@@ -154,7 +154,7 @@ function labelShapes(input: SceneInput, node: number): Shape[] {
     return drawLabel(input, node, [name], node === cluster.focus ? { bold: true } : {})
   const lines = [name]
   if (level !== 'number') lines.push(cluster.note(node))
-  else if (sizes?.card && !formats.gone.includes(node)) lines.push(stateWord(input, node))
+  else if (sizes?.card && !formats.failed.includes(node)) lines.push(stateWord(input, node))
   const ink = state === 'killed' ? 'alarmText' : 'ink'
   // Among cards that all speak of it, the focus member's true state is the loudest mark.
   const isTopic = level === 'card' && sizes?.card && node === cluster.focus
@@ -183,7 +183,7 @@ function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: num
   const observer = input.observer as number
   const row = tables.lists.row(observer, node)
   const write = lineWriter(pen, input, node, size.width)
-  if (!tables.hasVerdicts) {
+  if (!tables.showsFailureBeliefs) {
     write(row.brief, LINE_HEIGHT / 2, { ink: 'soft' })
     return
   }

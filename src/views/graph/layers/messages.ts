@@ -11,7 +11,7 @@ import { firstClear, type Obstacle, withGap } from '../../../ui/draw/placement.t
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
 import { arrowShapes, PLAIN_ARROW } from '../arrows.ts'
-import { arrowheads, curved, routeBetween, shareFlown } from '../routes.ts'
+import { arrowheads, curved, routeBetween, routeFraction } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'
 
@@ -29,7 +29,7 @@ export function messagePosition(
   { from, to, progress }: Pick<Call, 'from' | 'to' | 'progress'>,
 ): Position {
   const route = routeBetween(input, from, to, arrowSize(input))
-  const share = shareFlown(input, route, progress)
+  const share = routeFraction(input, route, progress)
   return { ...pointOn(route, share), heading: headingOn(route, share) }
 }
 
@@ -66,7 +66,7 @@ export function callShapes(
     const route = routeBetween(input, from, to)
     // End the shaft inside the arrowhead, so that it does not stick out at the tip.
     const end = Math.max(0, 1 - size / distance(route[0], route[2]))
-    shafts.push(sliceOf(route, 0, Math.min(shareFlown(input, route, progress), end)))
+    shafts.push(sliceOf(route, 0, Math.min(routeFraction(input, route, progress), end)))
     if (isLost && !endsAtStoppedNode(input, { to, progress }))
       losses.push(lossMark(messagePosition(input, { from, to, progress }), size))
     else if (progress === 1) arrived.push(route)
@@ -98,12 +98,16 @@ export function lossLabel(input: SceneInput, taken: () => Obstacle[]): Shape[] {
   )
   const crosses = lost.map((message) => messagePosition(input, message))
   const candidates = cross(offsets, crosses, (offset, at) => ({ ...boxAround(moved(at, offset), tag), at }))
-  const clear = firstClear(candidates, [...taken(), ...withGap(input.positions, input.radius)], viewport.room)
+  const clear = firstClear(
+    candidates,
+    [...taken(), ...withGap(input.positions, input.radius)],
+    viewport.plotArea,
+  )
   return clear ? [...tag.at(clear), lossMark(clear.at, size)] : []
 }
 
 /** A seed retry is routine, and is expected to fail. */
-function quietened(shape: Shape): Shape {
+function asSeedRetry(shape: Shape): Shape {
   if (shape.shape === 'curves') return { ...shape, dash: [shape.width, 3 * shape.width] }
   return shape.shape === 'cross' ? { ...shape, ink: 'soft' } : shape
 }
@@ -120,21 +124,22 @@ const TRAIL = 24
  * cue.
  */
 const NEWS_SIZE = 1.25
-const SPARE_SIZE = 0.7
+const REDUNDANT_SIZE = 0.7
 
 export function messageShapes(input: SceneInput): Shape[] {
   const { messages, calls, kinds, cluster, compared, speech, viewport } = input
   const size = arrowSize(input)
   const trails = new Map<Ink, number[]>()
   const heads: Shape[] = []
-  const spares: Shape[] = []
+  const redundant: Shape[] = []
   for (const message of messages) {
     const { heading, ...at } = messagePosition(input, message)
     const { kind, loss, isNews, isStream, progress } = message
     const arrow = kinds[kind ?? -1]?.arrow ?? PLAIN_ARROW
-    if (message.isSpare && !isPointed(input, message)) {
-      if (loss === null) spares.push(...arrowShapes(arrow, at, heading, SPARE_SIZE * size, 'line'))
-      else if (!endsAtStoppedNode(input, message)) spares.push(lossMark(at, SPARE_SIZE * size, 0.5 * loss))
+    if (message.isRedundant && !isPointed(input, message)) {
+      if (loss === null) redundant.push(...arrowShapes(arrow, at, heading, REDUNDANT_SIZE * size, 'line'))
+      else if (!endsAtStoppedNode(input, message))
+        redundant.push(lossMark(at, REDUNDANT_SIZE * size, 0.5 * loss))
       continue
     }
     const tail = moved(at, heading, -TRAIL * Math.min(1, 8 * progress))
@@ -166,9 +171,9 @@ export function messageShapes(input: SceneInput): Shape[] {
   const draw = (alike: readonly Call[]): Shape[] =>
     callShapes(input, alike, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
   return [
-    ...spares,
+    ...redundant,
     ...draw(calls.filter(({ isSeedRetry }) => !isSeedRetry)),
-    ...draw(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
+    ...draw(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(asSeedRetry),
     ...lines,
     ...heads,
   ]

@@ -17,7 +17,7 @@ import { distanceToBox, RING_REACH } from '../layout/list-placement.ts'
 import { eased } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput, showsBeliefsOnBodies, showsEntries } from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
-import { addBelievedBody, addIdleBody, bodyLabel, branchBody, disc, stanceBody } from './body.ts'
+import { addBelievedBody, addIdleBody, bodyLabel, disc, stanceBody, treeBody } from './body.ts'
 import { addLetter, hasWall } from './faults.ts'
 import { addRing, type RingPart, ringsShown } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
@@ -157,8 +157,8 @@ function addRunningNode(shapes: Shape[], input: SceneInput, node: number, r: num
     shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
   const stance = tint === 0 ? stanceOnBody(input, node) : null
   if (!stance) shapes.push(shadedBody(position, r, tint))
-  else shapes.push(...(input.speech ? [branchBody(position, r, stance)] : stanceBody(position, r, stance)))
-  if (node === cluster.focus && standsOut(input)) shapes.push(focusOutline(input, position, r))
+  else shapes.push(...(input.speech ? [treeBody(position, r, stance)] : stanceBody(position, r, stance)))
+  if (node === cluster.focus && hasFocusOutline(input)) shapes.push(focusOutline(input, position, r))
   addName(shapes, input, node, stance?.kind === 'failed' ? 1 : tint)
 }
 
@@ -185,7 +185,7 @@ function focusOutline({ cluster, layoutName }: SceneInput, at: Point, r: number)
 }
 
 /** Whether everyone speaks of the focus member. Tables speak of all members, unless one is accused. */
-function standsOut({ cluster, level, observer }: SceneInput): boolean {
+function hasFocusOutline({ cluster, level, observer }: SceneInput): boolean {
   if (!cluster.detectsFailures || cluster.spread || cluster.topicSides || observer !== null) return false
   return level !== 'table' || isFocusAccused(cluster)
 }

@@ -38,7 +38,7 @@ export function ringShapes(input: SceneInput): Shape[] {
 
 /** Outlines the observer and the selected nodes. A node wears one ring at most, so one with a ring of beliefs gets a square. */
 export function outlineShapes(input: SceneInput): Shape[] {
-  const { cluster, observer, asked } = input
+  const { cluster, observer, selectedSubject } = input
   const shapes: Shape[] = []
   // The root of a tree.
   const prober = input.news?.probe[0]?.from
@@ -47,7 +47,7 @@ export function outlineShapes(input: SceneInput): Shape[] {
   // Of several outlines for one node, the last wins.
   const dashes = new Map([
     [observer, [2, 5]],
-    [asked, [5, 5]],
+    [selectedSubject, [5, 5]],
     [cluster.selected, []],
   ])
   for (const [node, dash] of dashes) {
@@ -101,11 +101,11 @@ export function nameTags(input: SceneInput): Shape[] {
 }
 
 /** Returns the running nodes that a followed update, or the suspicion in a tree, has not reached. */
-function notTold({ cluster, layoutName, news }: SceneInput): number[] {
+function unreachedNodes({ cluster, layoutName, news }: SceneInput): number[] {
   const { spread, order, observes } = cluster
   if (layoutName === 'tree' && news?.deliveries.some(({ content }) => content === 'suspect')) {
-    const isTold = (node: number): boolean => news.deliveries.some(({ to }) => to === node)
-    return (groupsOf(cluster).get('alive') ?? []).map(({ node }) => node).filter((node) => !isTold(node))
+    const isReached = (node: number): boolean => news.deliveries.some(({ to }) => to === node)
+    return (groupsOf(cluster).get('alive') ?? []).map(({ node }) => node).filter((node) => !isReached(node))
   }
   if (!spread) return []
   const holders = order.filter(spread.has).length
@@ -115,21 +115,21 @@ function notTold({ cluster, layoutName, news }: SceneInput): number[] {
 }
 
 /** At rest, says at one of the nodes that have not heard why they are hollow. They are otherwise read as failed. */
-export function notToldTag(input: SceneInput, taken: () => readonly Box[]): Shape[] {
+export function unreachedTag(input: SceneInput, taken: () => readonly Box[]): Shape[] {
   const { cluster, viewport, level, layoutName, t } = input
   if (cluster.motion !== 'still' || cluster.step || level === 'table' || layoutName === 'age') return []
-  const waiting = notTold(input)
-  if (waiting.length === 0) return []
+  const unreached = unreachedNodes(input)
+  if (unreached.length === 0) return []
   const tag = textTag(
     { text: t.picture.notTold, size: TAG_SIZE - 1, ink: 'okText', bold: true },
     viewport.textScale,
   )
   const middle = centroid(input.positions)
-  const boxes = waiting.map((node) => {
+  const boxes = unreached.map((node) => {
     const position = positionOf(input, node)
     return listBox(position, input.labelSides[node] ?? directionOf(middle, position), tag, input.radius)
   })
-  const box = firstClear(boxes, [...taken(), ...withGap(input.positions, input.radius)], viewport.room)
+  const box = firstClear(boxes, [...taken(), ...withGap(input.positions, input.radius)], viewport.plotArea)
   return box ? tag.at(box) : []
 }
 

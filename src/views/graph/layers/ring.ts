@@ -49,11 +49,11 @@ const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {
 
 function ringOf(cluster: Cluster, observers: readonly number[], member: number): RingPart[] {
   // Whether a belief is wrong depends only on the member's state, so any observer will do.
-  const judge = observers.find((observer) => observer !== member) ?? member
+  const anyObserver = observers.find((observer) => observer !== member) ?? member
   const partOf = (belief: number, count: number): RingPart => ({
     belief,
     count,
-    isWrong: cluster.checkVerdict(judge, member, belief) !== null,
+    isWrong: cluster.checkVerdict(anyObserver, member, belief) !== null,
   })
   if (observers.length <= MAX_SEGMENTS) {
     const parts = observers.flatMap((observer) =>

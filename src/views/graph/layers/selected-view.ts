@@ -46,13 +46,17 @@ export function selectedViewGroups(input: SceneInput, texts: () => readonly Box[
 
 /** Returns a place at the bottom, or else halfway up a side, that covers no node or label. The tools are at the top. */
 function freeCorner(
-  { viewport: { room }, positions, radius }: SceneInput,
+  { viewport: { plotArea }, positions, radius }: SceneInput,
   texts: readonly Box[],
   size: Size,
 ): Box | undefined {
-  const spare = room.height - size.height
-  if (spare < 0) return undefined
-  const xs = [room.x + room.width - size.width - PADDING, room.x + PADDING]
-  const boxes = cross([room.y + spare, room.y + spare / 2], xs, (y, x) => ({ x, y, ...size }))
+  const freeHeight = plotArea.height - size.height
+  if (freeHeight < 0) return undefined
+  const xs = [plotArea.x + plotArea.width - size.width - PADDING, plotArea.x + PADDING]
+  const boxes = cross([plotArea.y + freeHeight, plotArea.y + freeHeight / 2], xs, (y, x) => ({
+    x,
+    y,
+    ...size,
+  }))
   return firstClear(boxes, [...texts, ...withGap(positions, radius)])
 }

@@ -41,7 +41,7 @@ function reachOf({ radius }: SceneInput): number {
   return radius + Math.min(REACH, radius)
 }
 
-export function sharedShades(input: SceneInput): Shape[] {
+export function sharedTints(input: SceneInput): Shape[] {
   const { cluster, speech, muted, walls } = input
   const at = (node: number): Point => positionOf(input, node)
   const holeRadius = Math.min(2.4 * input.radius, 0.5 * input.spacing)

@@ -9,6 +9,7 @@ import { textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
+import { type ArrowStyle, deliveryArrows, deliveryRoute, plainArrowStyle } from '../delivery-arrows.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
@@ -16,7 +17,6 @@ import { NUMBER_SIZE } from '../list-formats.ts'
 import { curved } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import type { Title } from '../tables/table.ts'
-import { type ArrowStyle, plainArrowStyle, toldArrows, toldRoute } from '../told-arrows.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
 import { drawLabel, listBoxOf } from './lists.ts'
 
@@ -47,7 +47,7 @@ export function spreadShapes(input: SceneInput): Shape[] {
   const { latest, earlier, wasted } = spreadLines(input)
   const senders = new Map([...earlier, ...latest].map(([from, to]) => [to, from]))
   const routes = (pairs: readonly NodePair[]): Curve[] =>
-    pairs.map(([from, to]) => toldRoute(input, from, to, senders.get(from)))
+    pairs.map(([from, to]) => deliveryRoute(input, from, to, senders.get(from)))
   const plain = plainArrowStyle(input)
   const { width, head } = plain
   const delivery = routes(
@@ -59,9 +59,9 @@ export function spreadShapes(input: SceneInput): Shape[] {
     ? delivery
     : routes([...earlier, ...latest].filter((edge) => path.includes(edge)))
   const { isByReply } = cluster.spread
-  const told = (pairs: readonly NodePair[], style: ArrowStyle): Shape[] => [
-    ...toldArrows(routes(pairs.filter(([, to]) => !isByReply(to))), style, false),
-    ...toldArrows(routes(pairs.filter(([, to]) => isByReply(to))), style, true),
+  const arrowsFor = (pairs: readonly NodePair[], style: ArrowStyle): Shape[] => [
+    ...deliveryArrows(routes(pairs.filter(([, to]) => !isByReply(to))), style, false),
+    ...deliveryArrows(routes(pairs.filter(([, to]) => isByReply(to))), style, true),
   ]
   const bold = { ...plain, width: 2.4 * width, head: 1.5 * head }
   const isReplying = input.kinds[cluster.step?.calls[0]?.kind ?? -1]?.arrow.isHollow === true
@@ -70,9 +70,9 @@ export function spreadShapes(input: SceneInput): Shape[] {
     { ...curved(highlighted, 'follow', 9 * width), opacity: cluster.step ? 0.18 : 0.35 },
     // Wasted calls have no heads, so that the only arrow at a node is the one that told it.
     { ...curved(routes(wasted), 'soft', width, [1.5 * width, 3.5 * width]), opacity: 0.55 },
-    ...told(earlier, { ...plain, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
-    ...told(latest, bold),
-    ...toldArrows(growing, bold, isReplying),
+    ...arrowsFor(earlier, { ...plain, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
+    ...arrowsFor(latest, bold),
+    ...deliveryArrows(growing, bold, isReplying),
     ...(input.isRoundOver && cluster.size <= MAX_FULLY_LINKED ? lineLabels(input, routes) : []),
   ]
 }
@@ -86,15 +86,15 @@ function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => C
   const { cluster, positions, radius, viewport, t } = input
   const { latest, earlier, wasted } = spreadLines(input)
   const size = LINE_TEXT * viewport.textScale
-  const told = [...latest, ...earlier]
-  const onArrows = routes(told).map((route) => range(0, 1, 0.025).map((share) => pointOn(route, share)))
+  const deliveries = [...latest, ...earlier]
+  const onArrows = routes(deliveries).map((route) => range(0, 1, 0.025).map((share) => pointOn(route, share)))
   const taken = withGap(positions, RING_REACH * radius + size)
   const shapes: Shape[] = []
   const labelOne = (pairs: readonly NodePair[], text: string, ink: Ink): void => {
     const tag = textTag({ text, size, ink }, 1, { lineHeight: 1.3 * size, padding: { x: 2, y: 0 } })
     for (const [share, pair] of cross(LABEL_SHARES, pairs)) {
       const box = boxAround(pointOn(routes([pair])[0] as Curve, share), tag)
-      const otherArrows = onArrows.filter((_, index) => told[index] !== pair).flat()
+      const otherArrows = onArrows.filter((_, index) => deliveries[index] !== pair).flat()
       if (!firstClear([box], [...taken, ...withGap(otherArrows, size / 3)])) continue
       taken.push(box)
       shapes.push(...tag.at(box))
@@ -104,7 +104,7 @@ function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => C
   const { labels } = t.picture.following
   labelOne(wasted, labels.wasted, 'soft')
   labelOne(
-    told.filter(([, to]) => cluster.spread?.isByReply(to)),
+    deliveries.filter(([, to]) => cluster.spread?.isByReply(to)),
     labels.reply,
     'follow',
   )

@@ -18,7 +18,7 @@ import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
 import { clearPlace } from '../card-placement.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'
-import { eased, routeBetween, shareFlown } from '../routes.ts'
+import { eased, routeBetween, routeFraction } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
 import { drawTimeLeft, type TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
@@ -29,7 +29,7 @@ import { listBoxesOf, listShapes } from './lists.ts'
 import { callShapes } from './messages.ts'
 
 /** When a step animates a timeout, the bar starts at this fraction of its full length and empties. */
-const LAST_STRETCH = 0.3
+const TIMEOUT_START_SHARE = 0.3
 /** The most labels to show for a step's messages, or for its timers. If there are more, only one is shown. */
 const MAX_LABELS = 4
 
@@ -43,7 +43,7 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
     progress: call.progress * flown,
     isLost: call.isLost && flown === 1,
   }))
-  const left = LAST_STRETCH * Math.max(0, 1 - progress.step / TAKES_EFFECT)
+  const left = TIMEOUT_START_SHARE * Math.max(0, 1 - progress.step / TAKES_EFFECT)
   const ofCalls = callLabels(input, step.calls, listBoxesOf(input, step.nodes))
   const labels = [...ofCalls, ...timerLabels(input, step, left, ofCalls)]
   const labelBoxes = labels.map(({ box }) => box)
@@ -132,12 +132,12 @@ function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Bo
     if (!text) return []
     const route = routeBetween(input, from, to)
     const tag = textTag({ text, size: LABEL_SIZE, bold: true }, scale, CALL_LABEL)
-    const at = pointOn(route, shareFlown(input, route, progress) / 2)
+    const at = pointOn(route, routeFraction(input, route, progress) / 2)
     return [{ tag, at, involved: [from, to], length: distance(route[0], route[2]) }]
   })
   // The messages of one step have the same purpose, so if room is short, only the longest arrow is labelled.
-  const hasRoom = labels.length <= MAX_LABELS && labels.every(({ tag, length }) => length > 1.6 * tag.width)
-  const shown = hasRoom ? labels : sort(labels, ({ length }) => -length).slice(0, 1)
+  const labelsAll = labels.length <= MAX_LABELS && labels.every(({ tag, length }) => length > 1.6 * tag.width)
+  const shown = labelsAll ? labels : sort(labels, ({ length }) => -length).slice(0, 1)
   return shown.map(({ tag, at, involved }) => {
     const box = clearPlace(input, boxAround(at, tag), { involved, texts })
     texts.push(box)

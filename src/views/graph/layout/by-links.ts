@@ -11,7 +11,7 @@ import { forceCollide, forceLink, forceSimulation, forceX, forceY, type Simulati
 import type { Cluster } from '../../../model/cluster.ts'
 import { areSame } from '../../../session/equality.ts'
 import { centroid, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
-import { exitsOf, homesOf, isTurned, radiusAround } from './homes.ts'
+import { exitsOf, homesOf, isRotatedRing, radiusAround } from './homes.ts'
 import { isHoneycomb } from './honeycomb.ts'
 import { type Body, type Layout, moveBody, toBodies } from './layout.ts'
 import { type Link, linksOf, MAX_LINKED } from './links.ts'
@@ -78,7 +78,7 @@ export function createLinkLayout(first: Cluster): Layout {
     links: [],
     spacing: 1,
     // Turning a ring gains no room, except a small even one, whose tables then fit above and below it.
-    transposes: !isRound || isTurned(first.size),
+    transposes: !isRound || isRotatedRing(first.size),
     isHoneycomb: isHoneycomb(first),
     isRing,
     exits: mayLeave ? exitsOf(first, homes) : [],

@@ -35,10 +35,10 @@ const HEAT_PER_RENEWAL = 0.1
 const MIN_HEAT = 0.015
 
 export function createOverlayLayout(first: Cluster): Layout {
-  const isCrowd = first.topology.shape !== 'ring' && first.size > MAX_FULLY_LINKED
+  const startsOnDisc = first.topology.shape !== 'ring' && first.size > MAX_FULLY_LINKED
   // Offset the nodes from the circle. On an exact circle a ring lattice's links overlap, and no force
   // separates them.
-  const starts = homesOf(first, isCrowd).map(({ x, y }, node) => {
+  const starts = homesOf(first, startsOnDisc).map(({ x, y }, node) => {
     const stretch = 1 + (0.5 * ((node % 3) - 1)) / Math.max(1, Math.hypot(x, y))
     return { x: stretch * x, y: stretch * y }
   })

@@ -10,9 +10,9 @@ import { polar, ringAngle } from './homes.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
 import { BOTH_ALIVE, type Link, MAX_FULLY_LINKED } from './links.ts'
 
-const BRANCH = 1.15
+const EDGE_LENGTH = 1.15
 const PROBE_LENGTH = 3.2
-const SUSPECTED_ROOM = 1.4
+const SUSPECTED_RADIUS = 1.4
 const SUSPICION_FLATNESS = 1.6
 /**
  * The fraction of its parent's remaining angle that each new child gets. Earlier children get more, because
@@ -47,13 +47,13 @@ function treeOf(cluster: Cluster): Tree {
     if (reached.has(node)) return
     reached.add(node)
     edges.push([parent, node])
-    attachTold(node)
+    attachReceivers(node)
   }
-  const attachTold = (node: number): void => {
+  const attachReceivers = (node: number): void => {
     for (const { from, to } of deliveries) if (from === node) attach(node, to)
   }
   attach(origin, focus)
-  attachTold(origin)
+  attachReceivers(origin)
   for (const { from } of deliveries) if (!deliveries.some(({ to }) => to === from)) attach(focus, from)
   // What is left are circles: nodes that have told each other, one of the suspicion and one of the verdict.
   for (const { from } of deliveries) attach(focus, from)
@@ -63,7 +63,7 @@ function treeOf(cluster: Cluster): Tree {
 export function createTreeLayout(first: Cluster): Layout {
   const { size } = first
   const suspected = first.spread ? null : first.focus
-  const leastRadius = 0.9 * Math.sqrt(size)
+  const minRadius = 0.9 * Math.sqrt(size)
   // A suspicion's tree is deeper than an update's, so it is flattened to the shape of the stage.
   const flatness = suspected === null ? 1 : SUSPICION_FLATNESS
   const waitingAt = (node: number, radius: number): Point => {
@@ -71,13 +71,13 @@ export function createTreeLayout(first: Cluster): Layout {
     return { x, y: y / flatness }
   }
   const { bodies, simulation, reheat, advance, hold } = createForces(
-    first.order.map((node) => waitingAt(node, leastRadius)),
+    first.order.map((node) => waitingAt(node, minRadius)),
   )
   // The suspected member has a label, and the probe that failed to reach it has a cross.
   const isSuspected = ({ node }: Body): boolean => node === suspected
   simulation.force(
     'collide',
-    forceCollide<Body>((body) => (isSuspected(body) ? SUSPECTED_ROOM : 0.5)),
+    forceCollide<Body>((body) => (isSuspected(body) ? SUSPECTED_RADIUS : 0.5)),
   )
   let links: readonly Link[] = []
   let parents = new Map<number, number>()
@@ -101,7 +101,7 @@ export function createTreeLayout(first: Cluster): Layout {
       next.set(node, parent)
       if (parents.get(node) === parent) continue
       const { x, y } = bodies[parent] as Body
-      const step = polar(BRANCH, heading)
+      const step = polar(EDGE_LENGTH, heading)
       moveBody(bodies[node] as Body, { x: x + step.x, y: y + step.y })
     }
     return next
@@ -130,9 +130,11 @@ export function createTreeLayout(first: Cluster): Layout {
       parents = grow(origin)
       const isInTree = ({ node }: Body): boolean => parents.has(node)
       const reach = Math.max(...bodies.filter(isInTree).map(({ x, y }) => Math.hypot(x, y)))
-      const radius = Math.max(leastRadius, reach + 1.3)
+      const radius = Math.max(minRadius, reach + 1.3)
       const springs = [...parents].flatMap(([target, source]) =>
-        source === target ? [] : [{ source, target, length: target === suspected ? PROBE_LENGTH : BRANCH }],
+        source === target
+          ? []
+          : [{ source, target, length: target === suspected ? PROBE_LENGTH : EDGE_LENGTH }],
       )
       const anchorOf = (body: Body): Point => (isInTree(body) ? { x: 0, y: 0 } : waitingAt(body.node, radius))
       const anchorStrength = (body: Body): number => {

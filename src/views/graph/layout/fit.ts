@@ -79,7 +79,7 @@ const MIN_LISTS_ACROSS = 3.6
 /** In a narrower room, sentences on both sides would squeeze the ring between them. */
 const MIN_CARDS_ACROSS = 4
 /** This share of the spacing is enough while nodes are displaced, so that lists do not vanish at a detection. */
-const DISPLACED_GIVE = 0.7
+const DISPLACED_SPACING_FACTOR = 0.7
 
 export interface FitOptions {
   /** The available levels, the most detailed first. The last is `number`. If there are none, the nodes are dots. */
@@ -94,7 +94,7 @@ export interface FitOptions {
    * The nodes that are down and that the others consider failed. They need room only for a note, and not for
    * a list.
    */
-  readonly gone: readonly number[]
+  readonly failed: readonly number[]
 }
 
 /** The size of the note that takes the place of a list, at scale 1. */
@@ -110,8 +110,11 @@ const CENTRE_RADIUS = 17
  * Returns the radius in pixels of the member at the dial's centre. It stays legible however small the other
  * nodes are.
  */
-export function centreRadius(radius: number, { room, textScale }: Viewport): number {
-  return Math.max(radius, Math.min(CENTRE_RADIUS * textScale, 0.035 * Math.min(room.width, room.height)))
+export function centreRadius(radius: number, { plotArea, textScale }: Viewport): number {
+  return Math.max(
+    radius,
+    Math.min(CENTRE_RADIUS * textScale, 0.035 * Math.min(plotArea.width, plotArea.height)),
+  )
 }
 
 function placesOneByOne({ positions, isRing, isHoneycomb }: Layout): boolean {
@@ -189,25 +192,27 @@ function mostDetailed(fitting: Fitting): Geometry {
   // lists, which would move every node.
   const limit = isAtHome(layout)
     ? null
-    : mostDetailed({ ...fitting, layout: atHome(layout), options: { ...options, gone: [] } })
+    : mostDetailed({ ...fitting, layout: atHome(layout), options: { ...options, failed: [] } })
   const levels = options.lists.slice(limit?.sizes ? options.lists.indexOf(limit.sizes) : 0)
   for (const sizes of limit?.sizes === null ? [] : levels)
     for (const scale of scalesOf(sizes)) {
       if (sizes === limit?.sizes && scale > limit.scale) continue
       if (scale < sizes.minScale && placesOneByOne(layout)) continue
       // Lists only take room from the nodes, so skip the work if the nodes are too close even without them.
-      if (dots.spacing < DISPLACED_GIVE * scale * sizes.minSpacing) continue
+      if (dots.spacing < DISPLACED_SPACING_FACTOR * scale * sizes.minSpacing) continue
       const geometry = withLists(fitting, plain, sizes, scale, false)
       if (geometry) return geometry
     }
-  const isRoomy = layout.isHoneycomb
+  const isSpacious = layout.isHoneycomb
     ? dots.spacing >= 1.2 * textScale * numbers.sizeOf(0).width
     : dots.radius >= NAMED_RADIUS
   // In a crowd, a node without a card would seem to have nothing to say, so the bubbles stay until cards fit between the rows.
   const cards = geometryOf(layout, plain, numbers, smallText)
   const isReady =
-    !options.needsZoom || !layout.isHoneycomb || hasRoom(layout, cards, scaled(numbers.sizeOf(0), smallText))
-  const mayOmit = options.omits || (fixed !== null && isRoomy && isReady)
+    !options.needsZoom ||
+    !layout.isHoneycomb ||
+    hasEnoughSpacing(layout, cards, scaled(numbers.sizeOf(0), smallText))
+  const mayOmit = options.omits || (fixed !== null && isSpacious && isReady)
   return (mayOmit && withLists(fitting, plain, numbers, smallText, true)) || dots
 }
 
@@ -220,19 +225,19 @@ function atHome(layout: Layout): Layout {
 }
 
 /** A node further than this from its home, in layout units, counts as leaning out of the cluster. */
-const MIN_LEAN = 0.04
-const MAX_LEANING = 2
+const MIN_SHIFT = 0.04
+const MAX_SHIFTED = 2
 
 /**
- * Returns the nodes that have moved: the outliers, and the leaning nodes if there are at most MAX_LEANING.
+ * Returns the nodes that have moved: the outliers, and the leaning nodes if there are at most MAX_SHIFTED.
  * Their lists are placed last and may face any direction.
  */
 function displacedNodes({ positions, homes = positions, outliers = new Set() }: Layout): ReadonlySet<number> {
   if (positions === homes) return outliers
-  const leaning = [...homes.keys()].filter(
-    (node) => distance(positions[node] as Point, homes[node] as Point) > MIN_LEAN,
+  const shifted = [...homes.keys()].filter(
+    (node) => distance(positions[node] as Point, homes[node] as Point) > MIN_SHIFT,
   )
-  return leaning.length <= MAX_LEANING ? new Set([...outliers, ...leaning]) : outliers
+  return shifted.length <= MAX_SHIFTED ? new Set([...outliers, ...shifted]) : outliers
 }
 
 function geometryOf(
@@ -271,11 +276,11 @@ function withLists(
     layout.dialRadius !== undefined && distance(positions[node] as Point, ORIGIN) === 0
   const fullSizeOf = (node: number): Size => scaled(sizes.sizeOf(node), scale)
   const sizeOf = (node: number): Size =>
-    options.gone.includes(node) ? scaled(noteSize(sizes, node), scale) : fullSizeOf(node)
-  const { room } = viewport
-  if (level === 'card' && sizes.card && !fixed && room.width < MIN_CARDS_ACROSS * fullSizeOf(0).width)
+    options.failed.includes(node) ? scaled(noteSize(sizes, node), scale) : fullSizeOf(node)
+  const { plotArea } = viewport
+  if (level === 'card' && sizes.card && !fixed && plotArea.width < MIN_CARDS_ACROSS * fullSizeOf(0).width)
     return null
-  const isWide = room.width > Math.max(1.25 * room.height, MIN_LISTS_ACROSS * fullSizeOf(0).width)
+  const isWide = plotArea.width > Math.max(1.25 * plotArea.height, MIN_LISTS_ACROSS * fullSizeOf(0).width)
   const preferredSideOf = (node: number): Point => {
     if (!isPlaced) return DOWN
     const { x, y } = layout.outward(node)
@@ -283,7 +288,7 @@ function withLists(
   }
   const withProjection = (projection: Projection, priority = options.priority): Geometry | null => {
     const geometry = geometryOf(layout, projection, sizes, scale)
-    if (!mayOmit && !hasRoom(layout, geometry, fullSizeOf(0))) return null
+    if (!mayOmit && !hasEnoughSpacing(layout, geometry, fullSizeOf(0))) return null
     const labelSides = placeLists(
       {
         ...geometry,
@@ -336,22 +341,22 @@ const ORIGIN: Point = { x: 0, y: 0 }
 const DOWN: Point = { x: 0, y: 1 }
 
 /** Whether the bodies are large enough for names, and the nodes far enough apart for this level's lists. */
-function hasRoom(layout: Layout, { sizes, radius, spacing, scale }: Geometry, list: Size): boolean {
-  const give = isAtHome(layout) ? 1 : DISPLACED_GIVE
-  const minSpacing = give * scale * (sizes?.minSpacing ?? 0)
+function hasEnoughSpacing(layout: Layout, { sizes, radius, spacing, scale }: Geometry, list: Size): boolean {
+  const factor = isAtHome(layout) ? 1 : DISPLACED_SPACING_FACTOR
+  const minSpacing = factor * scale * (sizes?.minSpacing ?? 0)
   // Enlarged text needs larger nodes too, or it would dwarf them.
-  if (radius < NAMED_RADIUS * Math.max(1, give * scale) || spacing < minSpacing) return false
+  if (radius < NAMED_RADIUS * Math.max(1, factor * scale) || spacing < minSpacing) return false
   if (placesOneByOne(layout)) return true
   return spacing >= Math.hypot(list.width / 2, list.height + RING_REACH * radius) + RING_REACH * radius
 }
 
 /** Returns the margin, in pixels, that a node at the edge of the picture needs if it has no list. */
-function plainMargin({ positions, spacing, dialRadius }: Layout, { room, textScale }: Viewport): Box {
+function plainMargin({ positions, spacing, dialRadius }: Layout, { plotArea, textScale }: Viewport): Box {
   const span = 2 * (dialRadius ?? Math.max(1, ...positions.map(({ y }) => Math.abs(y))))
   const reach = Math.min(
     30 * textScale,
-    room.height / 7,
-    6 * textScale + (0.45 * spacing * room.height) / span,
+    plotArea.height / 7,
+    6 * textScale + (0.45 * spacing * plotArea.height) / span,
   )
   return squareAt(ORIGIN, reach)
 }

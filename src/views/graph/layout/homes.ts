@@ -24,13 +24,13 @@ export function polar(radius: number, angle: number): Point {
  * A small ring with an even count is rotated by half a step, so that no node is at the top and the tables fit to
  * the left and right.
  */
-export function isTurned(count: number): boolean {
+export function isRotatedRing(count: number): boolean {
   return count <= 6 && count % 2 === 0
 }
 
 /** Returns the angle of the node at `rank` on a ring. */
 export function ringAngle(rank: number, count: number): number {
-  return (TURN * (isTurned(count) ? rank - 0.5 : rank)) / count
+  return (TURN * (isRotatedRing(count) ? rank - 0.5 : rank)) / count
 }
 
 function ringRadius(count: number): number {

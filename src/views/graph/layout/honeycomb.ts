@@ -28,12 +28,12 @@ export function honeycomb(count: number): Point[] {
   return nearest.sort((a, b) => a.x - b.x || a.y - b.y)
 }
 
-/** Returns the displacement that takes a node out sideways. Those that have `left` the same row line up there. */
-export function sideExit(home: Point, homes: readonly Point[], left: readonly Point[]): Point {
+/** Returns the displacement that takes a node out sideways. Those that have `outliers` the same row line up there. */
+export function sideExit(home: Point, homes: readonly Point[], outliers: readonly Point[]): Point {
   const sideOf = ({ x }: Point): number => (x < 0 ? -1 : 1)
   const side = sideOf(home)
   const edge = max(homes, ({ x }) => side * x) ?? 0
-  const before = left.filter(
+  const before = outliers.filter(
     (other) => other.y === home.y && sideOf(other) === side && Math.abs(other.x) < Math.abs(home.x),
   )
   return { x: side * (edge + EXIT_GAP + before.length) - home.x, y: (EXIT_HEIGHT - 1) * home.y }

@@ -36,7 +36,7 @@ export function isGivenUp(state: LinkState): boolean {
 }
 
 /** Returns the state of an observer's entry for a member, ignoring its age; null if the observer has no opinion. */
-export function verdictOf(cluster: Cluster, observer: number, member: number): LinkState | null {
+export function linkStateOf(cluster: Cluster, observer: number, member: number): LinkState | null {
   if (!cluster.observes(observer)) return null
   const belief = cluster.detectsFailures ? cluster.belief(observer, member) : UNKNOWN
   if (belief === UNKNOWN) return cluster.topology.knowsAddress(observer, member) ? 'alive' : null
@@ -50,14 +50,15 @@ export function verdictOf(cluster: Cluster, observer: number, member: number): L
  * `b`.
  */
 export function linkBetween(cluster: Cluster, a: number, b: number, isMutual = true): Link {
-  const there = verdictOf(cluster, a, b)
-  const back = isMutual ? verdictOf(cluster, b, a) : null
+  const there = linkStateOf(cluster, a, b)
+  const back = isMutual ? linkStateOf(cluster, b, a) : null
   const [atA, atB] = [there ?? back, back ?? there]
   if (atA === null || atB === null) return { a, b, states: null }
   // One entry can be old by chance, so a link is overdue only if the entries at both ends are.
   const leftAtA = there === 'alive' ? cluster.left(a, b) : null
   const leftAtB = back === 'alive' ? cluster.left(b, a) : null
-  const isOverdue = Math.max(leftAtA ?? leftAtB ?? 1, leftAtB ?? 0) < OVERDUE
+  const hasTimer = leftAtA !== null || leftAtB !== null
+  const isOverdue = hasTimer && Math.max(leftAtA ?? 0, leftAtB ?? 0) < OVERDUE
   const weakened = (state: LinkState): LinkState => {
     if (state !== 'alive') return state
     if (atA === 'suspect' || atB === 'suspect') return 'suspect'

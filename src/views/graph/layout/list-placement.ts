@@ -76,7 +76,7 @@ interface Placement {
  */
 export function placeLists(
   placement: Placement,
-  { room, tools = [], size, zoom }: Viewport,
+  { plotArea, tools = [], size, zoom }: Viewport,
 ): (Point | null)[] | null {
   const { positions, radiusOf, links, priority, sizeOf, preferredSideOf, anglesOf, mayOmit } = placement
   const inSight = priority.filter((node) => contains({ x: 0, y: 0, ...size }, positions[node] as Point))
@@ -91,7 +91,7 @@ export function placeLists(
       listBox(positions[node] as Point, labelSide, sizeOf(node), radiusOf(node), placement.reach)
     const boxAt = (turns: number): Box => boxTowards(turned(preferredSideOf(node), turns))
     const angles = anglesOf(node)
-    const isOpen = (turns: number): boolean => encloses(room, boxAt(turns)) && isFree(boxAt(turns))
+    const isOpen = (turns: number): boolean => encloses(plotArea, boxAt(turns)) && isFree(boxAt(turns))
     const hidden = (turns: number): number => hiddenLinkPoints(boxAt(turns), links, positions)
     let angle = links.length === 0 ? angles.find(isOpen) : least(angles.filter(isOpen), hidden)
     // When zoomed in, accept a list that is partly off screen, because that is better than none.

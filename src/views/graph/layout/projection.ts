@@ -24,7 +24,7 @@ export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
 export interface Viewport {
   readonly size: Size
   /** The part of the stage that the picture may use. */
-  readonly room: Box
+  readonly plotArea: Box
   /** The controls that float over the room. Nodes, lists and cards keep clear of them. */
   readonly tools?: readonly Box[]
   /** The size of the page's text relative to the default, where 1 is normal. */
@@ -91,26 +91,29 @@ export function projectionFor(
   movedExtentOf = extentOf,
 ): Projection {
   const { positions, homes = positions, exits = [], dialRadius, transposes } = layout
-  const { room, textScale } = viewport
-  const isTransposed = transposes && room.height > room.width
+  const { plotArea, textScale } = viewport
+  const isTransposed = transposes && plotArea.height > plotArea.width
   const itemsAt = (points: readonly Point[], extent: Extent): Item[] =>
     points.map((at, node) => ({ at: isTransposed ? { x: at.y, y: at.x } : at, extent: extent(node) }))
   const fitted = dialRadius === undefined ? homes : DIAL_ANGLES.map((angle) => polar(dialRadius, angle))
   const isCramped = layout.isHoneycomb
-    ? room.width < MIN_WIDTH_WITH_EXITS * textScale
-    : room.height < MIN_HEIGHT_WITH_EXITS * textScale
+    ? plotArea.width < MIN_WIDTH_WITH_EXITS * textScale
+    : plotArea.height < MIN_HEIGHT_WITH_EXITS * textScale
   const reserved = isCramped ? [] : exits
   const homeItems = [...itemsAt(fitted, extentOf), ...itemsAt(reserved, () => body)]
   const atHome = clearOfTools(homeItems, viewport, (items) => {
     const { scale, offset } = largestMapping(items, layout, viewport)
     // A tool pushes the picture aside no further than it must, which leaves room for tools that appear later.
-    const middle = centring(axisOf('x', homeItems, room), scale.x)
-    return { scale, offset: { x: nearestFit(axisOf('x', items, room), scale.x, middle).offset, y: offset.y } }
+    const middle = centring(axisOf('x', homeItems, plotArea), scale.x)
+    return {
+      scale,
+      offset: { x: nearestFit(axisOf('x', items, plotArea), scale.x, middle).offset, y: offset.y },
+    }
   })
   if (positions === homes) return { isTransposed, ...atHome }
   const mapping = clearOfTools(itemsAt(neededPositions(layout), movedExtentOf), viewport, (items) => {
-    const x = nearestFit(axisOf('x', items, room), atHome.scale.x, atHome.offset.x)
-    const y = nearestFit(axisOf('y', items, room), atHome.scale.y, atHome.offset.y)
+    const x = nearestFit(axisOf('x', items, plotArea), atHome.scale.x, atHome.offset.x)
+    const y = nearestFit(axisOf('y', items, plotArea), atHome.scale.y, atHome.offset.y)
     return { scale: { x: x.scale, y: y.scale }, offset: { x: x.offset, y: y.offset } }
   })
   return { isTransposed, ...mapping, confine: (at) => confined(at, body.width / 2 + TOOL_GAP, viewport) }
@@ -134,13 +137,13 @@ function neededPositions({
   })
 }
 
-function confined(at: Point, reach: number, { room, tools = [] }: Viewport): Point {
-  let x = clamp(at.x, room.x + reach, room.x + room.width - reach)
-  let y = clamp(at.y, room.y + reach, room.y + room.height - reach)
+function confined(at: Point, reach: number, { plotArea, tools = [] }: Viewport): Point {
+  let x = clamp(at.x, plotArea.x + reach, plotArea.x + plotArea.width - reach)
+  let y = clamp(at.y, plotArea.y + reach, plotArea.y + plotArea.height - reach)
   for (const tool of tools) {
     if (!overlaps({ x, y, width: 0, height: 0 }, tool, reach)) continue
-    const besideX = isAtStart('x', tool, room) ? tool.x + tool.width + reach : tool.x - reach
-    const besideY = isAtStart('y', tool, room) ? tool.y + tool.height + reach : tool.y - reach
+    const besideX = isAtStart('x', tool, plotArea) ? tool.x + tool.width + reach : tool.x - reach
+    const besideY = isAtStart('y', tool, plotArea) ? tool.y + tool.height + reach : tool.y - reach
     if (Math.abs(besideX - x) < Math.abs(besideY - y)) x = besideX
     else y = besideY
   }
@@ -148,8 +151,8 @@ function confined(at: Point, reach: number, { room, tools = [] }: Viewport): Poi
 }
 
 /** Whether a tool is in the left half of the room, or on the y axis in its top half. */
-function isAtStart(axis: AxisName, tool: Box, room: Box): boolean {
-  return centreOf(tool)[axis] < centreOf(room)[axis]
+function isAtStart(axis: AxisName, tool: Box, plotArea: Box): boolean {
+  return centreOf(tool)[axis] < centreOf(plotArea)[axis]
 }
 
 const TOOL_GAP = 2
@@ -161,7 +164,7 @@ const MAX_REFITS = 6
  */
 function clearOfTools(
   items: readonly Item[],
-  { room, tools = [] }: Viewport,
+  { plotArea, tools = [] }: Viewport,
   mappingOf: (items: readonly Item[]) => Mapping,
 ): Mapping {
   const toolsOver = ({ at, extent }: Item, { scale, offset }: Mapping): Box[] => {
@@ -174,26 +177,26 @@ function clearOfTools(
   const first = mappingOf(items)
   if (tools.length === 0 || isClear(first)) return first
 
-  const givingWay = (axis: AxisName): Mapping => {
+  const refitAlong = (axis: AxisName): Mapping => {
     const avoiding = items.map((item) => ({ item, avoided: [] as Box[] }))
     let mapping = first
     // A smaller picture can bring other items under a tool.
     for (let refits = 0; refits < MAX_REFITS && !isClear(mapping); refits++) {
       for (const { item, avoided } of avoiding) avoided.push(...toolsOver(item, mapping))
-      mapping = mappingOf(avoiding.map(({ item, avoided }) => padded(item, axis, avoided, room)))
+      mapping = mappingOf(avoiding.map(({ item, avoided }) => padded(item, axis, avoided, plotArea)))
     }
     return mapping
   }
-  return greatest([givingWay('y'), givingWay('x')], ({ scale }) => scale.x * scale.y) as Mapping
+  return greatest([refitAlong('y'), refitAlong('x')], ({ scale }) => scale.x * scale.y) as Mapping
 }
 
 /** Lengthens an item's extent by as much as these tools reach into the room. */
-function padded({ at, extent }: Item, axis: AxisName, tools: readonly Box[], room: Box): Item {
+function padded({ at, extent }: Item, axis: AxisName, tools: readonly Box[], plotArea: Box): Item {
   const length = LENGTHS[axis]
   let [before, after] = [0, 0]
   for (const tool of tools)
-    if (isAtStart(axis, tool, room)) before = Math.max(before, tool[axis] + tool[length] - room[axis])
-    else after = Math.max(after, room[axis] + room[length] - tool[axis])
+    if (isAtStart(axis, tool, plotArea)) before = Math.max(before, tool[axis] + tool[length] - plotArea[axis])
+    else after = Math.max(after, plotArea[axis] + plotArea[length] - tool[axis])
   return {
     at,
     extent: { ...extent, [axis]: extent[axis] - before, [length]: extent[length] + before + after },
@@ -203,17 +206,17 @@ function padded({ at, extent }: Item, axis: AxisName, tools: readonly Box[], roo
 function largestMapping(
   items: readonly Item[],
   { positions, dialRadius, isHoneycomb }: Layout,
-  { room, textScale }: Viewport,
+  { plotArea, textScale }: Viewport,
 ): Mapping {
-  const [across, down] = [axisOf('x', items, room), axisOf('y', items, room)]
+  const [across, down] = [axisOf('x', items, plotArea), axisOf('y', items, plotArea)]
   const limit = dialRadius === undefined ? MAX_SPACING * textScale : Number.POSITIVE_INFINITY
   const [maxX, maxY] = [largestScale(across, limit), largestScale(down, limit)]
   const stretch = positions.length <= MAX_SQUEEZED || isHoneycomb ? SQUEEZED_STRETCH : MAX_STRETCH
   // Allow more stretch on a very wide screen, such as a phone in landscape, which would otherwise be mostly
   // empty.
-  const widest = { ...stretch, along: Math.max(stretch.along, room.width / room.height - 1) }
+  const widest = { ...stretch, along: Math.max(stretch.along, plotArea.width / plotArea.height - 1) }
   const { along, across: other } = dialRadius === undefined ? widest : { along: 1, across: 1 }
-  const isWide = room.width > room.height
+  const isWide = plotArea.width > plotArea.height
   const scale = {
     x: Math.min(maxX, maxY * (isWide ? along : other)),
     y: Math.min(maxY, maxX * (isWide ? other : along)),
@@ -221,11 +224,11 @@ function largestMapping(
   return { scale, offset: { x: centring(across, scale.x), y: centring(down, scale.y) } }
 }
 
-function axisOf(axis: AxisName, items: readonly Item[], room: Box): Axis {
+function axisOf(axis: AxisName, items: readonly Item[], plotArea: Box): Axis {
   const length = LENGTHS[axis]
   return {
-    start: room[axis] + EDGE,
-    length: room[length] - 2 * EDGE,
+    start: plotArea[axis] + EDGE,
+    length: plotArea[length] - 2 * EDGE,
     items: items.map(({ at, extent }) => ({
       at: at[axis],
       before: extent[axis],

@@ -10,7 +10,7 @@ import { connectedComponents } from '../../../sim/trace/queries/overlay.ts'
 import { distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { exitOf, marginAround, radiusAround } from './homes.ts'
 import { isHoneycomb } from './honeycomb.ts'
-import { isGivenUp, type Link, type LinkState, linksOf, verdictOf } from './links.ts'
+import { isGivenUp, type Link, type LinkState, linkStateOf, linksOf } from './links.ts'
 
 interface Spring extends Pick<Link, 'a' | 'b'> {
   /**
@@ -65,10 +65,10 @@ export function springsOf(
   original: readonly Point[],
   links: readonly Link[],
 ): SpringSystem {
-  const verdicts = verdictsByMember(cluster, links)
+  const statesByMember = linkStatesByMember(cluster, links)
   const isOutlier = (all: readonly LinkState[], node: number): boolean =>
     cluster.state(node) === 'absent' || (all.length > 0 && all.every(isGivenUp))
-  const outliers = new Set(verdicts.flatMap((all, node) => (isOutlier(all, node) ? node : [])))
+  const outliers = new Set(statesByMember.flatMap((all, node) => (isOutlier(all, node) ? node : [])))
   const sides = sidesOf(cluster, links, outliers)
   const sideOf = new Map(sides.flatMap((members, side) => members.map((node) => [node, side] as const)))
   // Springs would bend a honeycomb's rows, so its sides get separate homes instead of being pushed apart.
@@ -88,24 +88,24 @@ export function springsOf(
     if (isRigid) return { ...home, strength: 1 }
     // An anchor weakens as fewer observers believe the node alive. The fourth power makes it weaken quickly,
     // so that even the first few detections move the node visibly.
-    const aliveShare = mean(verdicts[node] ?? [], (state) => Number(state === 'alive')) ?? 1
+    const aliveShare = mean(statesByMember[node] ?? [], (state) => Number(state === 'alive')) ?? 1
     return { ...home, strength: MIN_ANCHOR_STRENGTH + (isSplit ? 0 : aliveShare ** 4) }
   })
 
   const [radius, margin] = [radiusAround(homes), marginAround(homes)]
   const slackOf = ({ a, b, states }: Link): number => {
     if (isRigid) return 0
-    const parting = isSplit ? SLACK_BETWEEN_SIDES * radius : 0
+    const sideSlack = isSplit ? SLACK_BETWEEN_SIDES * radius : 0
     const exit = exits.get(a) ?? exits.get(b)
-    if (isAnchoredOutside(a) || isAnchoredOutside(b)) return parting / 2
-    if (exit) return parting / 2 + SLACK.broken * Math.hypot(exit.x, exit.y)
-    if (isSplit && sideOf.get(a) !== sideOf.get(b)) return parting
+    if (isAnchoredOutside(a) || isAnchoredOutside(b)) return sideSlack / 2
+    if (exit) return sideSlack / 2 + SLACK.broken * Math.hypot(exit.x, exit.y)
+    if (isSplit && sideOf.get(a) !== sideOf.get(b)) return sideSlack
     return states ? margin * Math.max(SLACK[states[0]], SLACK[states[1]]) : 0
   }
   // When the cluster is split, put a spring between every pair. A sparse topology has so few links between
   // its sides that they would bend it instead of pushing the sides apart.
-  const sprung = isSplit ? linksOf(cluster, null) : links.filter(({ states }) => states)
-  const springs = sprung.map((link): Spring => {
+  const springLinks = isSplit ? linksOf(cluster, null) : links.filter(({ states }) => states)
+  const springs = springLinks.map((link): Spring => {
     const [{ a, b }, slack] = [link, slackOf(link)]
     return { a, b, slack, length: distance(anchors[a] as Point, anchors[b] as Point) + slack }
   })
@@ -117,10 +117,10 @@ export function springsOf(
  * in a sparse topology distant nodes' entries are always old. A member with no neighbours is judged by all
  * nodes.
  */
-function verdictsByMember(cluster: Cluster, links: readonly Link[]): LinkState[][] {
+function linkStatesByMember(cluster: Cluster, links: readonly Link[]): LinkState[][] {
   return neighboursIn(cluster, links).map((own, member) =>
     (own.length > 0 ? own : cluster.order.filter((node) => node !== member))
-      .map((observer) => verdictOf(cluster, observer, member))
+      .map((observer) => linkStateOf(cluster, observer, member))
       .filter((state) => state !== null),
   )
 }

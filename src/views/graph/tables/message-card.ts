@@ -11,7 +11,7 @@ import { lineY, type Metrics } from './table.ts'
  * The outcome of a message's entry. In flight it is `new` if it is newer than the receiver's entry, and
  * otherwise `plain`. On arrival it is `taken` if the receiver accepts it, or `refused` if it is not newer.
  */
-export type Fate = 'plain' | 'new' | 'taken' | 'refused'
+export type RowOutcome = 'plain' | 'new' | 'taken' | 'refused'
 
 /** A card that has been laid out. Lengths are in pixels at scale 1, measured from its top left corner. */
 export interface MessageCard {
@@ -20,7 +20,7 @@ export interface MessageCard {
   readonly rowOffset: number
   /** The x coordinate of the values' right edge. */
   readonly valueRight: number
-  draw(pen: Pen, fateOf?: (row: MessageRow) => Fate): void
+  draw(pen: Pen, outcomeOf?: (row: MessageRow) => RowOutcome): void
 }
 
 interface CardContent {
@@ -77,24 +77,28 @@ export function messageCard(
   }
   const valueRight = size.width - PADDING - MARK_WIDTH
 
-  const drawRow = (pen: Pen, row: MessageRow, y: number, fate: Fate): void => {
-    const style = { size: textSize, ink: fate === 'refused' ? 'removed' : 'ink' } as const
-    pen.text(nameOf(row), PADDING, y, { ...style, ink: fate === 'refused' ? 'removed' : 'soft' })
-    pen.text(row.text, valueRight, y, { ...style, anchor: 'end', bold: fate === 'new' || fate === 'taken' })
+  const drawRow = (pen: Pen, row: MessageRow, y: number, outcome: RowOutcome): void => {
+    const style = { size: textSize, ink: outcome === 'refused' ? 'removed' : 'ink' } as const
+    pen.text(nameOf(row), PADDING, y, { ...style, ink: outcome === 'refused' ? 'removed' : 'soft' })
+    pen.text(row.text, valueRight, y, {
+      ...style,
+      anchor: 'end',
+      bold: outcome === 'new' || outcome === 'taken',
+    })
     const mark = { x: size.width - PADDING - 3, y }
-    if (fate === 'refused') pen.strokes([PADDING - 1, y, valueRight + 2, y], 'soft', 1.25)
-    else if (fate === 'new') pen.triangle(mark, row.isLowerNewer ? DOWN : UP, 7, 'ink')
-    else if (fate === 'taken' && row.isAdded)
+    if (outcome === 'refused') pen.strokes([PADDING - 1, y, valueRight + 2, y], 'soft', 1.25)
+    else if (outcome === 'new') pen.triangle(mark, row.isLowerNewer ? DOWN : UP, 7, 'ink')
+    else if (outcome === 'taken' && row.isAdded)
       pen.strokes([mark.x - 4, y, mark.x + 4, y, mark.x, y - 4, mark.x, y + 4], 'ink', 2)
-    else if (fate === 'taken') pen.triangle(mark, RIGHT, 8, 'ink')
+    else if (outcome === 'taken') pen.triangle(mark, RIGHT, 8, 'ink')
   }
   return {
     size,
     rowOffset,
     valueRight,
-    draw(pen, fateOf = ({ isNew }) => (isNew ? 'new' : 'plain')) {
+    draw(pen, outcomeOf = ({ isNew }) => (isNew ? 'new' : 'plain')) {
       drawEnvelope(pen, size, headings, Math.min(metrics.headHeight - 1, 21) + rowOffset, ink)
-      for (const [line, row] of lines.entries()) if (row) drawRow(pen, row, rowY(line), fateOf(row))
+      for (const [line, row] of lines.entries()) if (row) drawRow(pen, row, rowY(line), outcomeOf(row))
       pen.text(note, PADDING, rowY(lines.length), { size: small, ink: 'soft' })
     },
   }

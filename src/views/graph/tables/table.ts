@@ -134,7 +134,7 @@ export interface TableInput {
   /** The member whose row is emphasised; null for none. */
   readonly focus: number | null
   /** Whether the states are beliefs about failures. A rumour's are its phases. */
-  readonly hasVerdicts: boolean
+  readonly showsFailureBeliefs: boolean
   readonly muted: Muted
   readonly t: Messages
   /** A word or two for the free end of the heading row, such as "at n3". */
@@ -214,8 +214,10 @@ export function drawTable(
     if (format.hasDetail)
       pen.text(detail ?? '', format.detailRight, y, { ...heading, size: MIN_TEXT_PX, maxWidth: DETAIL_WIDTH })
     // A bar needs its heading, if only a short one. A word in that column explains itself.
-    const room = end + padding / 2 - (start + used + LABEL_GAP)
-    const barHeading = [state, input.t.lists.timer].find((text) => pen.measure(text, MIN_TEXT_PX) <= room)
+    const freeWidth = end + padding / 2 - (start + used + LABEL_GAP)
+    const barHeading = [state, input.t.lists.timer].find(
+      (text) => pen.measure(text, MIN_TEXT_PX) <= freeWidth,
+    )
     if (lists.drains && barHeading && !input.note)
       pen.text(barHeading, format.size.width - padding / 2, y, { ...heading, size: MIN_TEXT_PX })
   } else {
@@ -236,7 +238,7 @@ export function drawTable(
   for (const [line, member] of members.entries()) {
     const row = lists.row(observer, member)
     const y = lineY(format, line)
-    if (input.hasVerdicts && isSuspectedOrFailed(row.belief) && !input.muted.beliefs.has(row.belief))
+    if (input.showsFailureBeliefs && isSuspectedOrFailed(row.belief) && !input.muted.beliefs.has(row.belief))
       drawLabelledRow(pen, input, format, y, row, entryLabel(input, observer, row))
     else {
       const old = changes(observer, member)

@@ -6,8 +6,8 @@ import type { Viewport } from './layout/projection.ts'
 const TOOLS = '[data-over-stage]'
 
 /** Returns the boxes of the room and of the tools over it, relative to the picture. */
-export function measureRoom(element: HTMLElement): Pick<Viewport, 'room' | 'tools'> {
-  const room = {
+export function measurePlotArea(element: HTMLElement): Pick<Viewport, 'plotArea' | 'tools'> {
+  const plotArea = {
     x: element.offsetLeft,
     y: element.offsetTop,
     width: element.offsetWidth || 1,
@@ -16,13 +16,16 @@ export function measureRoom(element: HTMLElement): Pick<Viewport, 'room' | 'tool
   const onScreen = element.getBoundingClientRect()
   const tools = [...document.querySelectorAll(TOOLS)].map((tool): Box => {
     const { x, y, width, height } = tool.getBoundingClientRect()
-    return { x: x - onScreen.x + room.x, y: y - onScreen.y + room.y, width, height }
+    return { x: x - onScreen.x + plotArea.x, y: y - onScreen.y + plotArea.y, width, height }
   })
-  return { room, tools: tools.filter((tool) => tool.width > 0 && tool.height > 0 && overlaps(tool, room)) }
+  return {
+    plotArea,
+    tools: tools.filter((tool) => tool.width > 0 && tool.height > 0 && overlaps(tool, plotArea)),
+  }
 }
 
 /** Calls `onChange` when the room or a tool is resized, appears or goes. Returns a function that stops watching. */
-export function watchRoom(element: HTMLElement, onChange: () => void): () => void {
+export function watchPlotArea(element: HTMLElement, onChange: () => void): () => void {
   const page = element.closest('main') ?? document.body
   const sizes = createSizeObserver(onChange)
   const watchNewTools = (): void => {

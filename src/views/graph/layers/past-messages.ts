@@ -20,10 +20,10 @@ import { createPen } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
+import { type ArrowStyle, deliveryArrows, deliveryRoute, plainArrowStyle } from '../delivery-arrows.ts'
 import { listBox, RING_REACH, squareAt, turned } from '../layout/list-placement.ts'
-import { curved, shareFlown } from '../routes.ts'
+import { curved, routeFraction } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
-import { type ArrowStyle, plainArrowStyle, toldArrows, toldRoute } from '../told-arrows.ts'
 import { disc } from './body.ts'
 import { arrowSize, lossMark } from './messages.ts'
 
@@ -43,24 +43,24 @@ export function inkOfHop({ content, isLost }: Hop): Ink {
 /** The line widths, relative to a followed update's. A tree has many arrows, and a path few. */
 const WIDTHS = { path: 2.2, other: 1.2 }
 
-interface NewsArrow {
+interface HopArrow {
   readonly hop: Hop | NumberedHop
   /** A lost message's route ends at its cross. */
   readonly route: Curve
   readonly style: ArrowStyle
 }
 
-export function newsArrows(input: SceneInput): NewsArrow[] {
+export function hopArrows(input: SceneInput): HopArrow[] {
   const { news, path } = input
   if (!news) return []
   const plain = plainArrowStyle(input)
-  const told = [...news.deliveries, ...path].filter(({ isLost }) => !isLost)
-  const senders = new Map(told.map(({ from, to }) => [to, from]))
-  const arrowOf = (hop: Hop): NewsArrow => {
+  const received = [...news.deliveries, ...path].filter(({ isLost }) => !isLost)
+  const senders = new Map(received.map(({ from, to }) => [to, from]))
+  const arrowOf = (hop: Hop): HopArrow => {
     const isBold = path.length > 0 && hop.content !== 'helper'
     const width = WIDTHS[isBold ? 'path' : 'other'] * plain.width
     const head = isBold ? Math.max(1.25 * plain.head, 4.5 * width) : plain.head
-    const route = toldRoute(input, hop.from, hop.to, senders.get(hop.from))
+    const route = deliveryRoute(input, hop.from, hop.to, senders.get(hop.from))
     return { hop, route, style: { ...plain, ink: inkOfHop(hop), width, head } }
   }
   const arrows = news.deliveries.map(arrowOf)
@@ -79,20 +79,20 @@ const CROSS_SHARES = [0.72, 0.64, 0.8, 0.56]
 const CLEARANCE = 15
 
 /** Bends a route that would lie on another arrow. A lost message's route ends where its cross is on no other. */
-function clearRoute(input: SceneInput, route: Curve, isLost: boolean, others: readonly NewsArrow[]): Curve {
+function clearRoute(input: SceneInput, route: Curve, isLost: boolean, others: readonly HopArrow[]): Curve {
   const [start, control, end] = route
-  const isAlongside = others.some(
-    (other) =>
-      Math.min(...[0, 1].map((flip) => gapAtEnds(route, sliceOf(other.route, flip, 1 - flip)))) <
-      2 * RING_REACH * input.radius,
-  )
-  const routes = BENDS.slice(Number(isAlongside)).map(
+  const isAlongside = others.some((other) => {
+    const forwards = gapAtEnds(route, sliceOf(other.route, 0, 1))
+    const backwards = gapAtEnds(route, sliceOf(other.route, 1, 0))
+    return Math.min(forwards, backwards) < 2 * RING_REACH * input.radius
+  })
+  const routes = BENDS.slice(isAlongside ? 1 : 0).map(
     (bend): Curve => [start, offsetFrom(control, directionOf(start, end), 0, bend * input.radius), end],
   )
   if (!isLost) return routes[0] as Curve
   const stubs = cross(routes, CROSS_SHARES, (bent, share) => {
     // A partition's wall decides where a message ends.
-    const atWall = shareFlown(input, bent, LOST_AT)
+    const atWall = routeFraction(input, bent, LOST_AT)
     return sliceOf(bent, 0, atWall === LOST_AT ? share : atWall)
   })
   const points = others.flatMap((other) => pointsOn(other.route))
@@ -119,12 +119,12 @@ function pointsOn(route: Curve): Point[] {
   return range(steps + 1).map((step) => pointOn(route, step / steps))
 }
 
-export function newsShapes(input: SceneInput, arrows: readonly NewsArrow[]): Shape[] {
+export function hopShapes(input: SceneInput, arrows: readonly HopArrow[]): Shape[] {
   const alike = groups(arrows, ({ style, hop }) => JSON.stringify([style, hop.isLost]))
   return alike.flatMap(([, group]) => {
-    const { style, hop } = group[0] as NewsArrow
+    const { style, hop } = group[0] as HopArrow
     const routes = group.map(({ route }) => route)
-    if (!hop.isLost) return toldArrows(routes, style)
+    if (!hop.isLost) return deliveryArrows(routes, style)
     return [
       curved(routes, style.ink, style.width),
       ...routes.map(([, , end]) => lossMark(end, arrowSize(input))),
@@ -133,17 +133,17 @@ export function newsShapes(input: SceneInput, arrows: readonly NewsArrow[]): Sha
 }
 
 /** Returns boxes along the path, which bubbles should not cover. */
-export function pathBoxes({ path }: SceneInput, arrows: readonly NewsArrow[]): Box[] {
+export function pathBoxes({ path }: SceneInput, arrows: readonly HopArrow[]): Box[] {
   if (path.length === 0) return []
   return arrows.flatMap(({ route }) => pointsOn(route).map((point) => squareAt(point, 2)))
 }
 
-export function crossBoxes(input: SceneInput, arrows: readonly NewsArrow[]): Box[] {
+export function crossBoxes(input: SceneInput, arrows: readonly HopArrow[]): Box[] {
   return arrows.flatMap(({ hop, route }) => (hop.isLost ? squareAt(route[2], 0.7 * arrowSize(input)) : []))
 }
 
 /** Numbers a path if its sentences are in view. Otherwise it gets one label, as do a partition's lost messages. */
-export function newsLabels(input: SceneInput, arrows: readonly NewsArrow[], taken: readonly Box[]): Shape[] {
+export function hopLabels(input: SceneInput, arrows: readonly HopArrow[], taken: readonly Box[]): Shape[] {
   const { positions, radius, cluster, path, hasSentences, t } = input
   if (cluster.motion !== 'still') return []
   const obstacles = [
@@ -165,11 +165,7 @@ const NUMBER = { radius: 9, size: 12 }
 /** Where a number or a label may go along its arrow. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
 
-function numberShapes(
-  { viewport }: SceneInput,
-  arrows: readonly NewsArrow[],
-  taken: readonly Box[],
-): Shape[] {
+function numberShapes({ viewport }: SceneInput, arrows: readonly HopArrow[], taken: readonly Box[]): Shape[] {
   const obstacles = [...taken]
   const reach = NUMBER.radius * viewport.textScale
   return arrows.flatMap((arrow): Shape[] => {
@@ -183,9 +179,9 @@ function numberShapes(
     )
     const others = arrows.flatMap((other) => (other === arrow ? [] : pointsOn(other.route)))
     const box =
-      firstClear(boxes, [...obstacles, ...withGap(others, reach)], viewport.room) ??
-      firstClear(boxes, [...obstacles, ...withGap(others, 1)], viewport.room) ??
-      firstClear(boxes, obstacles, viewport.room) ??
+      firstClear(boxes, [...obstacles, ...withGap(others, reach)], viewport.plotArea) ??
+      firstClear(boxes, [...obstacles, ...withGap(others, 1)], viewport.plotArea) ??
+      firstClear(boxes, obstacles, viewport.plotArea) ??
       (boxes[0] as Box)
     obstacles.push(box)
     const centre = centreOf(box)
@@ -211,8 +207,8 @@ const FURTHER_REACHES = [6, 18, 30]
 function labelShapes(
   input: SceneInput,
   text: string,
-  alike: readonly NewsArrow[],
-  arrows: readonly NewsArrow[],
+  alike: readonly HopArrow[],
+  arrows: readonly HopArrow[],
   obstacles: readonly Box[],
 ): Shape[] {
   const { viewport } = input
@@ -236,7 +232,7 @@ function labelShapes(
     const box = boxAround(centreOf(place), { width: place.width + 4, height: place.height + 4 })
     return points.filter(({ at, arrow }) => contains(box, at) && arrow !== place.own).length
   }
-  const isFree = (place: Box): boolean => Boolean(firstClear([place], obstacles, viewport.room))
+  const isFree = (place: Box): boolean => Boolean(firstClear([place], obstacles, viewport.plotArea))
   const free = places.filter(isFree)
   for (const reach of isCross ? [] : FURTHER_REACHES) {
     if (free.length > 0) break

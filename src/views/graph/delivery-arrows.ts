@@ -9,16 +9,21 @@ import { positionOf, type SceneInput } from './scene-input.ts'
 const MIN_ANGLE = 0.75
 
 /**
- * Returns a route that starts on the sender's body. It keeps clear of the arrow that came from `toldBy`, or the two
+ * Returns a route that starts on the sender's body. It keeps clear of the arrow that came from `informant`, or the two
  * would look like one arrow with two heads.
  */
-export function toldRoute(input: SceneInput, from: number, to: number, toldBy: number | undefined): Curve {
+export function deliveryRoute(
+  input: SceneInput,
+  from: number,
+  to: number,
+  informant: number | undefined,
+): Curve {
   const [start, control, end] = routeBetween(input, from, to)
   const centre = positionOf(input, from)
   const angleOf = ({ x, y }: Point): number => Math.atan2(y - centre.y, x - centre.x)
   let angle = angleOf(start)
-  if (toldBy !== undefined) {
-    const incoming = angleOf(routeBetween(input, toldBy, from)[2])
+  if (informant !== undefined) {
+    const incoming = angleOf(routeBetween(input, informant, from)[2])
     const side = Math.sin(angle - incoming) < 0 ? -1 : 1
     if (Math.cos(angle - incoming) > Math.cos(MIN_ANGLE)) angle = incoming + side * MIN_ANGLE
   }
@@ -38,7 +43,7 @@ export function plainArrowStyle({ radius, viewport }: SceneInput): ArrowStyle {
 }
 
 /** A reply is dashed, and its head is hollow like that of a reply in flight. */
-export function toldArrows(
+export function deliveryArrows(
   routes: Curve[],
   { ink, width, head, opacity }: ArrowStyle,
   isReply = false,

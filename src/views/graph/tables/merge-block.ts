@@ -9,11 +9,11 @@ import { type Box, between, type Point, type Size } from '../../../ui/draw/geome
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { eased } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
-import { type Fate, messageCard } from './message-card.ts'
+import { messageCard, type RowOutcome } from './message-card.ts'
 import { drawCard, drawTable, excerpt, fittingLines, lineY, type TableInput, tableFormat } from './table.ts'
 
 /** The message's card (`copy`) and the receiver's list, laid out together as one block. */
-export interface Landing {
+export interface MergeBlock {
   readonly size: Size
   readonly scale: number
   readonly copy: Box
@@ -35,14 +35,14 @@ export interface Landing {
  * Times the merge so that the rows animate one after another. Each is first compared, and then moves if
  * accepted.
  */
-function turnsOf(tables: TableInput, merge: Merge, members: readonly number[]) {
+function mergeTimeline(tables: TableInput, merge: Merge, members: readonly number[]) {
   const { before, merged: after, changes, changed, flight, isLost } = merge
   const startOf = (member: number): number => (0.45 * Math.max(0, members.indexOf(member))) / members.length
   const stepOf = (member: number, merged: number): number =>
     eased(merged, startOf(member) + 0.2, startOf(member) + 0.55)
   return {
     stepOf,
-    fateOf({ member, isNew, isRequest, isAgreed }: MessageRow, merged: number): Fate {
+    outcomeOf({ member, isNew, isRequest, isAgreed }: MessageRow, merged: number): RowOutcome {
       if (isLost || merged <= startOf(member)) return 'plain'
       // Use the trace and not `isNew` to tell whether an entry was accepted, because a receiver may ignore a
       // newer entry.
@@ -69,17 +69,17 @@ const GAP = 3
 const NARROW_PX = 560
 
 /** Returns the members that a merge would list, and how many lines there is room for. */
-function roomFor(input: SceneInput, { merged: after, rows, changes, flight, isLost }: Merge) {
+function measureMerge(input: SceneInput, { merged: after, rows, changes, flight, isLost }: Merge) {
   const { sizes, viewport } = input
   const hasTable = sizes?.table !== undefined
   const showsAll = !isLost && (hasTable || after.capacity !== null || after.table !== undefined)
   const isConcerned = (member: number): boolean =>
     rows?.some((row) => row.member === member) || changes(flight.to, member) !== null
   const concerned = after.members.filter((member) => showsAll || isConcerned(member))
-  const isNarrow = viewport.room.width < NARROW_PX * viewport.textScale
+  const isNarrow = viewport.plotArea.width < NARROW_PX * viewport.textScale
   const isCompact = hasTable ? sizes.table?.isCompact : isNarrow && !after.table
   const scale = hasTable || !isNarrow ? input.scale : 1
-  const fitting = fittingLines(after, (0.9 * viewport.room.height) / scale)
+  const fitting = fittingLines(after, (0.9 * viewport.plotArea.height) / scale)
   const maxLines = MAX_LINES[isNarrow ? 'narrow' : 'wide']
   const lines = showsAll ? fitting : Math.min(fitting, maxLines)
   return { concerned, isConcerned, lines, hasTable, isCompact, scale }
@@ -89,28 +89,28 @@ function roomFor(input: SceneInput, { merged: after, rows, changes, flight, isLo
 export function showsWholeMerge(input: SceneInput): boolean {
   const { merge } = input.cluster
   if (merge === null) return true
-  const { concerned, lines } = roomFor(input, merge)
+  const { concerned, lines } = measureMerge(input, merge)
   return concerned.length <= lines
 }
 
 /** The ways in which a landing can take less room. */
-interface Savings {
+interface CompactOptions {
   readonly omitsNames?: boolean
   /** Set for a compact table at this share of the usual scale. */
   readonly compactScale?: number
 }
 
-export function landingOf(
+export function mergeBlockOf(
   input: SceneInput,
   tables: TableInput,
   merge: Merge,
-  { omitsNames = false, compactScale }: Savings = {},
-): Landing {
+  { omitsNames = false, compactScale }: CompactOptions = {},
+): MergeBlock {
   const { sizes, t } = input
   const { merged: after, changes, flight, isLost, isScripted } = merge
   const rows = merge.rows ?? []
   const rowOf = (member: number): MessageRow | null => rows.findLast((row) => row.member === member) ?? null
-  const { concerned, isConcerned, lines: maxLines, hasTable, isCompact, scale } = roomFor(input, merge)
+  const { concerned, isConcerned, lines: maxLines, hasTable, isCompact, scale } = measureMerge(input, merge)
   const members = excerpt(concerned, maxLines, (member) => {
     if (member === tables.focus) return 3
     return changes(flight.to, member) ? 2 : Number(isConcerned(member))
@@ -130,7 +130,7 @@ export function landingOf(
   const card = messageCard({ heading: merge.shortKind, lines, note, ink: 'ink', omitsNames }, format)
   const list =
     isLost || members.length === 0 ? null : { x: card.size.width + GAP, y: card.rowOffset, ...format.size }
-  const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, members)
+  const { stepOf, outcomeOf, tablesAt } = mergeTimeline(tables, merge, members)
   const own = sizes?.table ?? format
   return {
     size: list
@@ -143,7 +143,7 @@ export function landingOf(
       x: card.valueRight - (own.valueRight - own.size.width / 2),
       y: card.rowOffset + own.size.height / 2,
     },
-    drawCopy: (pen, merged) => card.draw(pen, (row) => fateOf(row, merged)),
+    drawCopy: (pen, merged) => card.draw(pen, (row) => outcomeOf(row, merged)),
     drawList(pen, merged) {
       drawCard(pen, format.size, true)
       // A list that only this step shows may lie far from its node, so it says whose it is.
@@ -157,7 +157,7 @@ export function landingOf(
     },
     drawSteps(pen, merged, copyAt) {
       for (const [line, row] of lines.entries()) {
-        const step = row && list && fateOf(row, merged) === 'taken' ? stepOf(row.member, merged) : 0
+        const step = row && list && outcomeOf(row, merged) === 'taken' ? stepOf(row.member, merged) : 0
         if (!row || !list || step === 0 || step === 1) continue
         const rowY = card.rowOffset + lineY(format, line)
         const from = { x: copyAt.x + card.valueRight, y: copyAt.y + rowY }
