@@ -5,7 +5,10 @@ import type { Arrangement } from '../../session/view-state.ts'
 import type { LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 
-/** Whether there is a tree of who told whom about a suspicion. A smaller cluster shows those arrows in place. */
+/**
+ * Whether the tree layout is available for a suspicion's spread. A small cluster draws those arrows in the
+ * link layout instead.
+ */
 function hasSuspicionTree({ lists, size, spread }: Cluster): boolean {
   return lists?.namesInformants === true && size > MAX_FULLY_LINKED && !spread
 }
@@ -15,7 +18,8 @@ export function layoutFor(cluster: Cluster, arrange: Arrangement): LayoutName {
   if (arrange === 'age' || !hasAllPairs) return 'age'
   if (arrange === 'tree' && hasSuspicionTree(cluster)) return 'tree'
   if (arrange === 'always-links' || !spread) return 'links'
-  // The arrows across a large mesh would be a tangle. In another topology they run along its links.
+  // A large mesh defaults to the tree, because its arrows would cross too often. In other topologies the
+  // arrows follow the links.
   const isTangled = size > MAX_FULLY_LINKED && topology.shape === 'mesh'
   return arrange === 'tree' || isTangled ? 'tree' : 'links'
 }

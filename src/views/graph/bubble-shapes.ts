@@ -1,4 +1,4 @@
-/** The shapes of a speech bubble. Its words or its sign tell the beliefs apart without colour. */
+/** Draws speech bubbles. Each has a text or a symbol, so that beliefs can be told apart without colour. */
 import { paleLookOf } from '../../model/belief-look.ts'
 import { SUSPECT } from '../../sim/core/members/belief.ts'
 import {
@@ -15,15 +15,21 @@ import { createPen, wrapText } from '../../ui/draw/pen.ts'
 import { filledRect, type Ink, isLabel, type Shape } from '../../ui/draw/shape.ts'
 import { type TextBox, type TextBoxStyle, type TextLine, textBox } from '../../ui/draw/text-box.ts'
 
-/** Text that is measured before it is placed. Its tail ends at `tip`, if there is one. */
+/**
+ * A bubble that has been measured but not yet placed. `draw` adds a tail that ends at `tip`, if that is
+ * given.
+ */
 export interface Balloon extends Size {
   draw(box: Box, tip?: Point): Shape[]
 }
 
-/** At scale 1. */
+/** The size of a bubble that holds only a symbol, in pixels at scale 1. */
 export const SIGN_SIZE: Size = { width: 14, height: 13 }
 
-/** Line segments around (0, 0), because a sign may be smaller than any legible letter. */
+/**
+ * The symbols, as line segments around (0, 0). They are not text, because they may be smaller than the
+ * minimum font size.
+ */
 const SIGNS = {
   question: [
     ...[-2.4, -1.8, -1.7, -3.6, -2, -3.3, 0, -4, -0.3, -4, 2, -3.4, 1.7, -3.7, 2.4, -1.9],
@@ -41,7 +47,7 @@ function tailShapes(box: Box, tip: Point | undefined, width: number, ink: Ink): 
     y: clamp(tip.y, box.y + inset, box.y + box.height - inset),
   }
   const heading = directionOf(root, tip)
-  // A long tail is thin, so that it hides nothing on its way.
+  // Make a long tail thin, so that it covers less of the picture.
   const spread = distance(root, tip) > 4 * width ? Math.min(2, 0.45 * width) : width
   const [left, right] = [offsetFrom(root, heading, 0, -spread), offsetFrom(root, heading, 0, spread)]
   const points = [tip.x, tip.y, left.x, left.y, right.x, right.y]
@@ -57,7 +63,7 @@ function paleBody(box: Box, radius: number, line: number, belief: number): Shape
   ]
 }
 
-/** A question mark is a suspicion, and a dagger a verdict. */
+/** Returns a bubble with only a symbol: a question mark for a suspicion, or a dagger for a verdict. */
 export function signBubble(box: Box, tip: Point | undefined, belief: number): Shape[] {
   const { outline, text } = paleLookOf(belief)
   const scale = box.height / SIGN_SIZE.height
@@ -70,7 +76,7 @@ export function signBubble(box: Box, tip: Point | undefined, belief: number): Sh
   return shapes
 }
 
-/** A bubble with a sign, on its own, for a key. At scale 1 it fits a square of 16 pixels. */
+/** Returns a symbol bubble for a legend. At scale 1 it fits a square of 16 pixels. */
 export function sampleBubble(belief: number, { x, y }: Point, scale: number): Shape[] {
   const box = { x: x - 6 * scale, y: y - 8 * scale, width: 14 * scale, height: 13 * scale }
   return signBubble(box, { x: x - 7 * scale, y: y + 8.5 * scale }, belief)
@@ -99,11 +105,11 @@ interface ClaimStyle {
   readonly isCompact: boolean
   /** In pixels. A line that is longer is wrapped. */
   readonly maxWidth?: number
-  /** The room for a symbol before the lines, at scale 1. */
+  /** The width reserved for a symbol before the text, in pixels at scale 1. */
   readonly indent?: number
 }
 
-/** A bubble with a belief in bold, and its reason below. */
+/** Returns a bubble with a belief in bold, and the reason for that belief below it. */
 export function claimBubble(
   claim: string,
   reason: string | undefined,
@@ -114,14 +120,14 @@ export function claimBubble(
   const sizes = CLAIM_STYLES[isCompact ? 'compact' : 'regular']
   const width = maxWidth / scale - 2 * sizes.padding.x - (indent ?? 0)
   const lines = [
-    // `wrapText` measures thinner letters than bold ones.
+    // `wrapText` assumes regular weight, so pass a larger size for bold text.
     ...wrapText(claim, 1.08 * sizes.claim, width).map((text) => ({ text, size: sizes.claim, bold: true })),
     ...(reason ? wrapText(reason, sizes.reason, width) : []).map((text) => ({ text, size: sizes.reason })),
   ]
   return wordBubble(lines, belief, { ...sizes, scale, indent, line: 1.25, radius: 8 })
 }
 
-/** Gives a box of text a tail. */
+/** Returns a bubble made of a text box and a tail. */
 export function balloon(text: TextBox, ink: Ink, body: (box: Box) => Shape[] = text.at): Balloon {
   const { width, height } = text
   return {

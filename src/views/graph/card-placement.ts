@@ -1,4 +1,7 @@
-/** Finds where a card can rest, and how it can fly, without covering the nodes that it is about. */
+/**
+ * Computes a card's resting position and its flight path, so that it does not cover the nodes that it is
+ * about.
+ */
 import { cross, least, range, sort, sum } from 'd3'
 import {
   type Box,
@@ -25,11 +28,11 @@ interface Obstacles {
   readonly involved: readonly number[]
   /** Lists and labels that are read together with the card. */
   readonly texts: readonly Box[]
-  /** Points along an arrow, which is still understood if a part of it is hidden. */
+  /** Points along an arrow. Covering one costs little, because a partly hidden arrow is still readable. */
   readonly arrow?: readonly Point[]
 }
 
-/** How many pixels further from its preferred place a card will go to uncover each kind of obstacle. */
+/** The placement penalty, in pixels of extra distance, for covering each kind of obstacle. */
 const COSTS = { involved: 100_000, tool: 20_000, text: 10_000, bystander: 600, arrow: 80 }
 const GAP = 4
 
@@ -37,7 +40,10 @@ function bodyBox(input: SceneInput, node: number, radii: number): Box {
   return squareAt(positionOf(input, node), radii * radiusOf(input, node))
 }
 
-/** Returns the other nodes' boxes. A large cluster has no gap that a card fits in, so they are then ignored. */
+/**
+ * Returns the boxes of the nodes that are not `involved`. Returns none for a large cluster, in which a card
+ * always covers some.
+ */
 function bystanders(input: SceneInput, involved: readonly number[]): Box[] {
   const { size, order } = input.cluster
   if (size > MAX_FULLY_LINKED) return []
@@ -48,7 +54,7 @@ export function hidesNode(input: SceneInput, card: Box): boolean {
   return bystanders(input, []).some((body) => overlaps(card, body))
 }
 
-/** Moves a card from the `wanted` box to the nearest place in the room that covers as little as possible. */
+/** Returns the box in the plot area that is nearest to `wanted` and covers the least, as weighted by `COSTS`. */
 export function clearPlace(input: SceneInput, wanted: Box, { involved, texts, arrow = [] }: Obstacles): Box {
   const { plotArea, tools = [] } = input.viewport
   const obstacles = [
@@ -58,7 +64,7 @@ export function clearPlace(input: SceneInput, wanted: Box, { involved, texts, ar
     ...bystanders(input, involved).map((box) => ({ box, cost: COSTS.bystander })),
     ...arrow.map((point) => ({ box: squareAt(point, 6), cost: COSTS.arrow })),
   ]
-  // On each axis, the best place is either where it is wanted or right beside an obstacle.
+  // On each axis, the best coordinate is either the wanted one or one right beside an obstacle.
   const candidates = (axis: 'x' | 'y', length: 'width' | 'height'): number[] => {
     const beside = obstacles.flatMap(({ box }) => [
       box[axis] - wanted[length] - GAP,
@@ -81,10 +87,13 @@ export function clearPlace(input: SceneInput, wanted: Box, { involved, texts, ar
   return best.place
 }
 
-/** How far to the side each end of a flight may swing, in card diagonals. */
+/** The sideways offsets to try for the two control points of a flight path, in card diagonals. */
 const SWINGS = [0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2]
 const SAMPLES = range(1, 40).map((step) => step / 40)
-/** The cost of swinging by one diagonal. Being at half size at one sample costs 0.25. */
+/**
+ * The cost of offsetting a control point by one diagonal. For comparison, a card at half size costs 0.25 per
+ * sample.
+ */
 const SWING_COST = 0.12
 /** The cost of passing the middle of the arrow at a distance of one diagonal. */
 const STRAY_COST = 0.7
@@ -121,7 +130,7 @@ function planFlight(input: SceneInput, start: Point, end: Box, involved: readonl
   const { plotArea, tools = [] } = input.viewport
   const obstacles = [
     ...involved.map((node) => bodyBox(input, node, 1)),
-    // The card has to arrive at its full size, even if it has no better place than over a bystander.
+    // Ignore obstacles that overlap the destination, because the card must arrive at full size.
     ...[...bystanders(input, involved), ...tools, ...bordersAround(plotArea)].filter(
       (box) => !overlaps(box, end),
     ),
@@ -129,7 +138,7 @@ function planFlight(input: SceneInput, start: Point, end: Box, involved: readonl
   const finish = centreOf(end)
   const heading = directionOf(start, finish)
   const diagonal = Math.hypot(end.width, end.height)
-  // The card slides along the edge of the room instead of leaving it.
+  // Clamp the centre, so that the card slides along the edge of the plot area instead of leaving it.
   const [left, right] = spanOf(
     plotArea.x + end.width / 2,
     plotArea.x + plotArea.width - end.width / 2,
@@ -146,7 +155,7 @@ function planFlight(input: SceneInput, start: Point, end: Box, involved: readonl
     const { x, y } = offsetFrom(between(start, finish, share), heading, 0, swing * diagonal)
     return { x: clamp(x, left, right), y: clamp(y, top, bottom) }
   }
-  // A card that changes nodes prefers to stay near the arrow between them.
+  // If the card travels further than its own diagonal, prefer a path near the arrow between the two nodes.
   const arrow = centroid(involved.map((node) => positionOf(input, node)))
   const strayCost = distance(start, finish) > diagonal ? STRAY_COST / diagonal : 0
   const costOf = (swings: readonly [number, number]): number =>
@@ -167,6 +176,7 @@ function spanOf(...values: number[]): [number, number] {
   return [Math.min(...values), Math.max(...values)]
 }
 
+/** Returns four obstacles that enclose the plot area. */
 function bordersAround(plotArea: Box): Box[] {
   return [-1, 1].flatMap((side) => [
     { ...plotArea, x: plotArea.x + side * plotArea.width },

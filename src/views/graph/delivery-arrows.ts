@@ -1,16 +1,16 @@
-/** The arrows of who told whom, for a followed update and for the news of a failure. */
+/** Draws arrows from the sender of an update to its receiver, for a followed update and for past messages. */
 import { type Curve, sliceOf } from '../../ui/draw/curve.ts'
 import { clamp, distance, moved, type Point } from '../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../ui/draw/shape.ts'
 import { arrowheads, curved, routeBetween } from './routes.ts'
 import { positionOf, type SceneInput } from './scene-input.ts'
 
-/** The least angle at a node, in radians, between the arrow that reaches it and one that leaves it. */
+/** The minimum angle at a node, in radians, between an incoming arrow and an outgoing one. */
 const MIN_ANGLE = 0.75
 
 /**
- * Returns a route that starts on the sender's body. It keeps clear of the arrow that came from `informant`, or the two
- * would look like one arrow with two heads.
+ * Returns a route that starts on the sender's body. Its start is moved away from the arrow that the sender
+ * received from `informant`, or the two would look like one arrow with two heads.
  */
 export function deliveryRoute(
   input: SceneInput,
@@ -42,7 +42,10 @@ export function plainArrowStyle({ radius, viewport }: SceneInput): ArrowStyle {
   return { ink: 'follow', width, head: clamp(0.55 * radius, 5, 11 * viewport.textScale), opacity: 1 }
 }
 
-/** A reply is dashed, and its head is hollow like that of a reply in flight. */
+/**
+ * Returns the shafts and heads of arrows along the routes. A reply is dashed and has a hollow head, like a
+ * reply in flight.
+ */
 export function deliveryArrows(
   routes: Curve[],
   { ink, width, head, opacity }: ArrowStyle,

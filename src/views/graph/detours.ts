@@ -1,4 +1,7 @@
-/** Finds a curve through the narrow gaps of a honeycomb. Lengths are in node radii. */
+/**
+ * Finds a curve between two nodes of a honeycomb that passes through the gaps between the others. Lengths are
+ * in node radii.
+ */
 import { cross, range, sort } from 'd3'
 import { curveThrough, pointOn } from '../../ui/draw/curve.ts'
 import { directionOf, distance, moved, offsetFrom, type Point } from '../../ui/draw/geometry.ts'
@@ -8,10 +11,13 @@ import { project } from './layout/projection.ts'
 import { positionOf, type SceneInput } from './scene-input.ts'
 import { depthBehind } from './walls.ts'
 
-/** How far a curve should stay from a node's centre. If it touched the body, it would seem to end there. */
+/** How far a curve should stay from a node's centre. A curve that touches a node seems to end there. */
 const CLEARANCE = 1.8
 const COST_OF_NEARING = 8
-/** The curves to try: how far along the way the control point lies, and how far the middle swerves. */
+/**
+ * The curves to try. `lean` is the control point's position along the chord, from 0 to 1, and `swerve` is the
+ * midpoint's sideways offset.
+ */
 const LEANS = sort(range(0.02, 1, 0.06), (lean) => Math.abs(lean - 0.5))
 const BENDS = cross(LEANS, range(-18, 18.25, 0.25), (lean, swerve) => ({ lean, swerve }))
 const TOUCHING = 1.05
@@ -19,13 +25,15 @@ const COST_OF_TOUCHING = 20
 const COST_PER_SWERVE = 0.04
 const MAX_SWERVE_PER_LENGTH = 0.45
 
-/** A curve's midpoint, in shares of the distance between its ends. */
+/** A curve's midpoint relative to its start, as fractions of the distance between its ends. */
 interface Bend {
   readonly along: number
   readonly across: number
 }
 
-/** The search is too slow for every frame, so a bend is found for the resting positions and kept while nodes move. */
+/**
+ * Caches the bends for each array of resting positions, because the search is too slow to run on every frame.
+ */
 const bendCache = new WeakMap<readonly Point[], Map<string, Bend>>()
 
 /** Returns the midpoint of the curve between two nodes that best avoids the others. */

@@ -1,4 +1,4 @@
-/** Lays the timeout's handle over the dial's circle. */
+/** The drag handle on the dial's timeout circle. */
 import { type RefObject, useState } from 'react'
 import { LIMIT } from '../../model/presenters/presenter.ts'
 import { distance } from '../../ui/draw/geometry.ts'
@@ -10,11 +10,14 @@ import { dialRadius } from './layout/by-age.ts'
 import type { GraphRenderer } from './renderer.ts'
 
 interface DialTimeout extends Timeout {
-  /** The timeout to whose scale the dial is drawn. */
+  /** The timeout value that the dial's scale is based on. */
   readonly axis: number
 }
 
-/** The dial is drawn to the scale of its timeout. It holds from a drag until the pointer has left, and then eases to the new scale. */
+/**
+ * Returns the timeout and the dial's scale, which is based on that timeout. The scale is frozen from the
+ * start of a drag until the pointer leaves, and then eases to the new value.
+ */
 export function useDialTimeout(limit: DrawnLimit | undefined): DialTimeout {
   const timeout = useTimeout(limit)
   const isHeld = timeout.placement !== null
@@ -22,7 +25,8 @@ export function useDialTimeout(limit: DrawnLimit | undefined): DialTimeout {
   const [scale, setScale] = useState(inRun)
   if (!isHeld && scale !== inRun) setScale(inRun)
   const axis = useEased(scale, isHeld)
-  // Outside a drag, the circle waits for the run, and so keeps its place.
+  // Outside a drag, draw the circle at the run's timeout and not the slider's, so that it does not move
+  // before the run is recomputed.
   return { ...timeout, isHeld, axis, line: isHeld ? timeout.line : inRun }
 }
 
@@ -34,7 +38,7 @@ interface Props {
 export function DialHandle({ timeout, renderer }: Props) {
   const [dial, setDial] = useState({ x: 0, y: 0, scale: 0 })
   usePainter(() => {
-    // The graph's own painter may come after this one.
+    // Wait for a microtask, because the graph's painter may run after this one in the same frame.
     queueMicrotask(() => {
       const input = renderer.current?.input
       if (input?.layoutName !== 'age') return

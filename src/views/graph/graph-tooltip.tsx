@@ -39,7 +39,8 @@ export function GraphTooltip({ stage, renderer }: Props) {
       const isFocusedNode = target instanceof HTMLElement && target.matches('.graph-node:focus-visible')
       setSpot(isFocusedNode ? target : null)
     })
-    // The tooltip would cover what a key sets off. A key that moves the focus opens the next node's.
+    // Hide on any key, or the tooltip would cover the key's effect. If the key moves the focus, `focusin`
+    // shows it again.
     for (const type of ['pointerleave', 'pointerdown', 'keydown', 'focusout'] as const) listen(type, hide)
     return () => controller.abort()
   }, [stage])

@@ -22,16 +22,18 @@ const TABLE_BRIEF_SIZE: Size = { width: 62, height: NUMBER_HEIGHT }
 const MAX_LABELLED_WHILE_MOVING = 16
 const MAX_COMPACT_ROWS = 6
 
-/** What each format needs of the picture. */
+/** For each format: the gap to its node, and the limits on node size, spacing and scale. See `ListSizes`. */
 const LIMITS = {
   table: { reach: OUTLINE_REACH, maxRadius: 19, minSpacing: 135, minScale: 0.8 },
   compactTable: { reach: OUTLINE_REACH, maxRadius: 15, minSpacing: 54, minScale: 0.9 },
-  // A card comes closer to its node, which leaves more room for the ring of nodes.
+  // A card is placed closer to its node than a table, which leaves more space for the ring of nodes.
   card: { reach: RING_REACH, maxRadius: 18, minSpacing: 54, minScale: 0.8 },
   label: { reach: OUTLINE_REACH, maxRadius: 22, minSpacing: 0, minScale: 0.8 },
 }
 
-/** Two lines: when a node heard the rumour, and whether it has stopped spreading it. */
+/**
+ * A rumour's label has two lines: when the node received the rumour, and whether it has stopped spreading it.
+ */
 const RUMOUR_LABELS: ListSizes = {
   level: 'number',
   sizeOf: () => ({ width: 104, height: 2 * NUMBER_HEIGHT }),
@@ -46,7 +48,7 @@ const SHORT_CARDS: ListSizes = {
   ...LIMITS.label,
   reach: RING_REACH,
 }
-/** Two lines of a node table. */
+/** A card with two lines that summarise a node table. */
 const TABLE_LINES: ListSizes = { level: 'card', sizeOf: () => ({ width: 116, height: 34 }), ...LIMITS.card }
 
 function tableLevel(table: TableFormat): ListSizes {
@@ -59,8 +61,8 @@ function tableLevel(table: TableFormat): ListSizes {
 }
 
 /**
- * Returns the levels of detail that `fitLayout` may choose from. With `isOneRow`, a node shows only the
- * focus member's entry, which leaves room for large type.
+ * Returns the levels of detail that `fitLayout` may choose from. With `isOneRow`, a node shows only the focus
+ * member's entry, which leaves space for a larger font.
  */
 export function listFormats(
   cluster: Cluster,
@@ -83,7 +85,7 @@ export function listFormats(
   const numbers: ListSizes = { level: 'number', sizeOf: numberSize, ...LIMITS.label }
   const hasSentences =
     lists !== null && cluster.detectsFailures && (cluster.size <= MAX_FULLY_LINKED || isCrowd(cluster))
-  // Bubbles are placed in the room of the cards, so that a failure moves no node by itself.
+  // Space for cards is reserved even while bubbles replace them, so that switching to bubbles moves no node.
   let entries = hasSentences ? [FULL_CARDS, SHORT_CARDS] : [numbers]
   if (lists?.table) entries = [TABLE_LINES, numbers]
   const options = {
@@ -111,7 +113,8 @@ export function listFormats(
   // Where text is enlarged, a large compact table is better than a shrunk full one.
   const prefersCompact = hasCompact && viewport.textScale > 1
   const levels = [prefersCompact ? { ...full, minScale: 1 } : full]
-  // A time left is computed from the detail column. Any other detail is a timer, which is mostly empty.
+  // Keep the detail column in a compact table only if the time left is computed from it. In other protocols
+  // it holds a timer, which is usually empty.
   if (prefersCompact && lists.drains && lists.headings.detail !== null)
     levels.push(tableLevel(tableFormat(lists, lines, true, true)))
   if (hasCompact) levels.push(tableLevel(tableFormat(lists, lines, true)))

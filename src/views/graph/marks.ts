@@ -47,7 +47,7 @@ export function publishMarks(run: Session, input: SceneInput): void {
 
 function showsWholeLists({ cluster: { lists }, sizes, formats, observer, viewport }: SceneInput): boolean {
   const table = sizes?.table
-  // Some tables may be missing: off screen after zooming in, or omitted for lack of room.
+  // Some tables may be missing: off screen after zooming in, or omitted for lack of space.
   if (!lists || lists.table || !table || observer !== null || formats.omits || viewport.zoom.k > 1)
     return false
   const hasAllColumns = !table.isCompact || lists.headings.detail === null
@@ -70,7 +70,10 @@ function markOf(belief: number, isWrong: boolean): string {
   return isWrong ? `wrongly ${beliefName(belief)}` : beliefName(belief)
 }
 
-/** The nodes move on far more frames than their beliefs change. */
+/**
+ * Returns the stances that suspect a member or consider it failed. It is cached, because beliefs change on
+ * few frames.
+ */
 const accusersOf = perMoment(
   (cluster) => stancesOf(cluster).filter((stance) => stance !== null && accuses(stance)) as Stance[],
 )
@@ -79,14 +82,16 @@ function showsBeliefs(input: SceneInput): boolean {
   return showsEntries(input) || showsBeliefsOnBodies(input) || input.speech !== undefined
 }
 
-/** Sums up the entries that the nodes show: the legend's names for their labels, and whether any has a timer. */
+/**
+ * Returns the legend names of the belief labels that the nodes show, and whether any shown entry has a timer.
+ */
 function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; readonly hasTimer: boolean } {
   const { cluster, level, observer } = input
   const entries = { labels: new Set<string>(), hasTimer: false }
   const isCovered = cluster.spread !== null && level !== 'table'
   if (!showsBeliefs(input) || !cluster.detectsFailures || isCovered) return entries
   if (level !== 'table' && observer === null) {
-    // Only a body on the dial is marked as wrong. A card or a bubble holds just what the node believes.
+    // Only a body on the dial marks a belief as wrong. A card or a bubble shows the belief without that mark.
     const marksWrong = showsBeliefsOnBodies(input) && !input.speech
     for (const { belief, isWrong } of accusersOf(cluster))
       entries.labels.add(markOf(belief, isWrong && marksWrong))
@@ -103,6 +108,7 @@ function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; r
   return entries
 }
 
+/** Returns the names of the legend items that appear in the picture. */
 function marksIn(input: SceneInput): string[] {
   const { cluster, level, messages, calls, kinds, speech, path } = input
   const hasUsefulCalls = input.isThinned && calls.some(({ isSeedRetry }) => !isSeedRetry)
@@ -173,7 +179,7 @@ function marksIn(input: SceneInput): string[] {
     ...entries.labels,
     ...hops.flatMap(({ content, isLost }) => (isLost ? [] : `told ${content}`)),
     ...rings.map(({ belief, isWrong }) => markOf(belief, isWrong)),
-    // Viewed as one node, the others do not show their real state.
+    // When the cluster is viewed as one observer, only that node shows its actual state.
     ...[...(input.observer === null ? states : [cluster.state(input.observer)])].flatMap(
       (each) => STATE_MARKS[each] ?? [],
     ),

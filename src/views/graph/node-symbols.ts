@@ -49,7 +49,7 @@ export function addSlowSymbol(shapes: Shape[], x: number, y: number, r: number):
   )
 }
 
-/** A flag: the others keep this node's address. */
+/** A flag: the node is a seed, whose address the others always know. */
 export function addSeedSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   const pole = x - r * 0.6
   shapes.push(

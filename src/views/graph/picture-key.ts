@@ -1,4 +1,7 @@
-/** Builds the key: the sentence or two below the caption that explain how to read the graph. */
+/**
+ * Builds the key: the sentence or two below the caption that explain how to read the graph. During a failure
+ * the protocol's rule, a sentence about how it detects failures, may be shown instead.
+ */
 
 import type { Messages } from '../../locales/index.ts'
 import { groupsOf } from '../../model/cards/stance.ts'
@@ -26,7 +29,8 @@ function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readon
   const note = styleOf(cluster.topology).note?.(cluster, t)
   if (note) return [`${metric.shadeKey} ${note}`]
   if (!hasKeyRow(cluster)) {
-    // During playback the sentence stays, although only some rounds have such an arrow.
+    // During playback, show the sentence whenever retries are possible, so that it does not flicker from
+    // round to round.
     const hasRetries =
       cluster.motion === 'playing'
         ? cluster.retriesSeeds?.()
@@ -38,12 +42,12 @@ function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readon
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
-  // During a failure, the rule takes this place.
+  // During a failure, return no key, so that the protocol's rule is shown instead.
   if (cluster.isOriginal && !step) return [cluster.isFocusInTrouble ? '' : t.steps.original.round]
   return [cluster.order.some(isShaded) ? metric.shadeKey : '']
 }
 
-/** Returns the protocol's rule while a failure or an accusation is the topic, and otherwise nothing. */
+/** Returns the protocol's rule if the topic is a failure or an accusation, and otherwise an empty string. */
 export function ruleOf(
   { isFocusInTrouble, spread, topicSides, network, focusEntries }: Cluster,
   t: Messages,
@@ -52,7 +56,10 @@ export function ruleOf(
   return rule && topicSides && network.sides ? t.sentences.rules.partition : (rule ?? '')
 }
 
-/** Returns the sentences below the caption: the protocol's rule, or else the key, unless that has a row of its own. */
+/**
+ * Returns the sentences below the caption. That is the key, unless it is empty or has its own row; then it is
+ * the protocol's rule.
+ */
 export function linesBelowCaption(
   cluster: Cluster,
   arrange: Arrangement,
@@ -60,18 +67,19 @@ export function linesBelowCaption(
   hasBubbles = false,
 ): readonly [string, string?] {
   const rule = ruleOf(cluster, t)
-  // Among bubbles, the news has replaced the calls that the key would describe.
+  // While bubbles are shown, past messages replace the calls that the key describes, so show the rule
+  // instead.
   if (hasKeyRow(cluster) || (hasBubbles && rule)) return [rule]
   const key = pictureKey(cluster, arrange, t)
   return key[0] === '' ? [rule] : key
 }
 
-/** Whether the key has a row of its own on the stage. Without tables, the picture cannot be read without it. */
+/** Whether the key has its own row on the stage. A large cluster has no tables, so its picture needs the key. */
 export function hasKeyRow({ size, hasRounds }: Cluster): boolean {
   return hasRounds && size > MAX_FULLY_LINKED
 }
 
-/** Returns the sentences of that row. */
+/** Returns the text of the key's own row (see `hasKeyRow`). */
 export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): string {
   const layoutName = layoutFor(cluster, arrange)
   if (layoutName === 'tree' && !cluster.spread) {
@@ -90,7 +98,9 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): str
   return sentences.filter(Boolean).join(t.steps.space)
 }
 
-/** Says which few of its calls a healthy honeycomb shows. */
+/**
+ * Returns the sentence that says a healthy honeycomb shows only the focus member's calls, or an empty string.
+ */
 function honeycombKey(cluster: Cluster, { picture }: Messages): string {
   const { focus, isFocusInTrouble, spread, step } = cluster
   if (!isHoneycomb(cluster) || !isBetweenRounds(cluster) || isFocusInTrouble || spread || step) return ''

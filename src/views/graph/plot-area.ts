@@ -1,11 +1,14 @@
-/** Measures the area that the page leaves to the nodes, and the tools that float over it. */
+/**
+ * Measures the plot area, which is the part of the stage that the nodes may use, and the tools that float
+ * over it.
+ */
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
 import { createSizeObserver } from '../../ui/size-observer.ts'
 import type { Viewport } from './layout/projection.ts'
 
 const TOOLS = '[data-over-stage]'
 
-/** Returns the boxes of the room and of the tools over it, relative to the picture. */
+/** Returns the boxes of the plot area and of the tools that overlap it, relative to the stage. */
 export function measurePlotArea(element: HTMLElement): Pick<Viewport, 'plotArea' | 'tools'> {
   const plotArea = {
     x: element.offsetLeft,
@@ -24,7 +27,10 @@ export function measurePlotArea(element: HTMLElement): Pick<Viewport, 'plotArea'
   }
 }
 
-/** Calls `onChange` when the room or a tool is resized, appears or goes. Returns a function that stops watching. */
+/**
+ * Calls `onChange` when the plot area or a tool is resized, added or removed. Returns a function that stops
+ * watching.
+ */
 export function watchPlotArea(element: HTMLElement, onChange: () => void): () => void {
   const page = element.closest('main') ?? document.body
   const sizes = createSizeObserver(onChange)

@@ -1,13 +1,19 @@
-/** Thins out a paused picture of relay, in which most messages repeat what their receiver has heard already. */
+/**
+ * Reduces the messages drawn in a paused relay run, where most messages repeat what their receiver already
+ * has.
+ */
 import { groups } from 'd3'
 import type { Call, ShownMessage } from '../../model/cluster.ts'
 
-/** A call or a message as the picture draws it. A spare one brings nothing newer, and recedes. */
+/**
+ * A call or a message to draw. A redundant one brings its receiver nothing newer, and is drawn small and
+ * faint.
+ */
 export type Drawn<Item> = Item & { readonly isRedundant?: true }
 
 /**
- * Keeps the items that bring their receiver a newer entry for one of the members that `isShown`. A link without any
- * keeps one spare item, so that a busy cluster does not look idle.
+ * Returns the items that bring their receiver a newer entry for a member that passes `isShown`. A link that
+ * has no such item keeps one, marked as redundant, so that a busy cluster does not look idle.
  */
 export function collapseRedundant<Item extends Call | ShownMessage>(
   items: readonly Item[],
@@ -16,7 +22,7 @@ export function collapseRedundant<Item extends Call | ShownMessage>(
   return groups(items, ({ from, to }) => `${from} ${to}`).flatMap(([, ofLink]): Drawn<Item>[] => {
     const useful = ofLink.filter(({ brings }) => brings?.().some(isShown) ?? true)
     if (useful.length > 0) return useful
-    // The key explains a seed retry, so that stays in sight.
+    // Keep a seed retry unmarked, because the key below the caption refers to its arrow.
     const retry = ofLink.find((item) => 'isSeedRetry' in item && item.isSeedRetry)
     return [retry ?? { ...(ofLink[0] as Item), isRedundant: true }]
   })

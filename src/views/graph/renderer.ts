@@ -1,6 +1,10 @@
 /**
- * Paints the graph into the elements that React creates. Messages have their own canvas, so that most frames
- * repaint only that. The nodes' canvas is repainted only when they move or their lists change.
+ * Paints the graph into the elements that `graph-view.tsx` creates. On each frame, `stage.ts` positions the
+ * nodes, `scene-input.ts` selects what to show, and `scene.ts` turns that into shapes, which this file
+ * paints.
+ *
+ * Messages have their own canvas, so that most frames repaint only that. The nodes' canvas is repainted only
+ * when the nodes move or their lists change.
  */
 
 import type { Cluster } from '../../model/cluster.ts'
@@ -32,10 +36,7 @@ export interface GraphElements {
   readonly canvas: HTMLCanvasElement
   readonly messageCanvas: HTMLCanvasElement
   readonly texts: SVGElement
-  /**
-   * An empty element whose box is the area available to the nodes. CSS keeps it clear of the controls and
-   * caption.
-   */
+  /** An empty element whose box is the plot area. CSS keeps it clear of the controls and the caption. */
   readonly plotArea: HTMLElement
 }
 
@@ -44,10 +45,13 @@ export interface GraphRenderer {
   readonly input: SceneInput | null
   readonly isAtRest: boolean
   readonly maxZoom: number
-  /** Paints the cluster at the cursor if anything has changed. Returns whether it painted. */
+  /**
+   * Paints the cluster at the cursor if anything has changed, and returns whether it painted. If `isAnimated`
+   * is false, all animations finish immediately.
+   */
   paint(context: PageContext, isAnimated: boolean): boolean
   resize(size: Size, density: number): void
-  /** Measures the available room again, for example after a banner has appeared or closed. */
+  /** Measures the plot area again, for example after a banner has appeared or closed. */
   remeasure(): void
   /** Reads the theme's colours and text size again. */
   repaintTheme(): void
@@ -57,6 +61,7 @@ export interface GraphRenderer {
    * shown before and matches the one that a shared link opens.
    */
   resetLayout(): void
+  /** Returns the picture of the last paint, or null before the first. */
   painted(): PaintedScene | null
   /** Returns the picture with a fresh, settled layout, as a shared link to this moment would show it. */
   settled(): PaintedScene | null
@@ -80,9 +85,7 @@ const DEFAULT_FRAME_MS = 17
  */
 const READ_INTERVAL_MS = { small: 90, large: 240 }
 const MIN_FRAMES_PER_READ = 5
-/**
- * The zoom limit, as the distance between neighbouring nodes in pixels. It leaves room for the longest table.
- */
+/** The zoom limit, as the distance between neighbouring nodes in pixels. It is enough for the longest table. */
 const MAX_SPACING_PX = { links: 800, other: 160 }
 
 export function createGraphRenderer(run: Session, elements: GraphElements): GraphRenderer {
@@ -118,8 +121,8 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
     paintScene(context, scene, palette, density)
   }
   /**
-   * Reuses the previous `moment` array while nothing has changed, so that the caches keyed by it stay valid. During
-   * playback it is also reused until the read interval has passed.
+   * Returns the cluster with the previous `moment` array if nothing has changed, so that the caches keyed by
+   * that array stay valid. During playback the array is also reused until the read interval has passed.
    */
   const throttled = (cluster: Cluster, nowMs: number): Cluster => {
     const intervalMs = READ_INTERVAL_MS[cluster.size > MAX_FULLY_LINKED ? 'large' : 'small']
@@ -194,7 +197,8 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       const scene = drawn && areSame(nextNodeSources, nodeSources) ? drawn.scene : graphScene(input)
       if (usesOneCanvas) repaint(canvas, wholePicture(input, scene, traffic))
       else if (scene !== drawn?.scene) repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
-      // Meanwhile the SVG text keeps its last value, out of sight, for screen readers.
+      // While text is painted on the canvas, the SVG text is invisible and keeps its last value for screen
+      // readers.
       texts.classList.toggle('held', paintsText)
       if (scene !== drawn?.scene && !paintsText) patchGroups(texts, scene.groups)
       if (scene !== drawn?.scene) publishMarks(run, input)
@@ -248,6 +252,10 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
   }
 }
 
+/**
+ * Returns the cluster with its metric rescaled to the dial's scale, which differs while the timeout is
+ * dragged.
+ */
 function withDial(cluster: Cluster, dial: DialScale | undefined): Cluster {
   const { metric, moment } = cluster
   if (!dial || !metric.limit) return cluster

@@ -31,8 +31,9 @@ const CLEARANCE = 2.8
  */
 const SWERVES = [0, 1, -1, 2, -2, 3, -3, 4.5, -4.5, 6, -6]
 /**
- * A shorter straight arrow would be all head, and a shorter bent one would graze the node that it passes. An arrow
- * of who told whom then arches instead. The lengths are in node radii.
+ * On a ring, the arrow of a delivered update is drawn as an arch if it is shorter than these lengths, in node
+ * radii. A shorter straight arrow would have no visible shaft, and a shorter bent one would touch the node
+ * that it passes.
  */
 const MIN_STRAIGHT = 4.6
 const MIN_BENT = 8
@@ -60,13 +61,17 @@ export function curveBetween(input: SceneInput, from: number, to: number): Curve
   return curveThrough(start, end, middle)
 }
 
-/** In a honeycomb, only the messages that leave an arrow are worth a detour. */
+/**
+ * Whether a route in a honeycomb avoids other nodes. That search is slow, so it is skipped for messages that
+ * leave no lasting arrow.
+ */
 function needsDetour({ cluster, news }: SceneInput, from: number, to: number): boolean {
   const { focus, step, motion, spread, hasRounds } = cluster
   if (spread || step || news || !hasRounds) return true
   return motion !== 'playing' && (from === focus || to === focus)
 }
 
+/** Returns the midpoint of the curve between two nodes that best avoids the other nodes. */
 function clearMiddle(input: SceneInput, a: number, b: number): Point {
   const { positions, radius, walls } = input
   const [start, end] = [positionOf(input, a), positionOf(input, b)]
@@ -100,7 +105,8 @@ function clearMiddle(input: SceneInput, a: number, b: number): Point {
 }
 
 /**
- * Returns the part of `curveBetween` that is outside both nodes' rings, shortened by `gap` pixels at each end.
+ * Returns the part of `curveBetween` that is outside both nodes' rings, shortened by `gap` pixels at each
+ * end.
  */
 export function routeBetween(input: SceneInput, from: number, to: number, gap = 0): Curve {
   const way = curveBetween(input, from, to)
@@ -109,7 +115,8 @@ export function routeBetween(input: SceneInput, from: number, to: number, gap = 
   const length = distance(way[0], way[2]) || 1
   const port = (node: number): number => clamp((RING_REACH * radiusOf(input, node) + gap) / length, 0, 0.5)
   if (input.layout.isHoneycomb && needsDetour(input, from, to)) {
-    // A detour is lopsided, so a share of it is not that share of its length.
+    // A detour is asymmetric, so its parameter is not proportional to distance. Search for where it leaves
+    // each ring.
     const leaving = (curve: Curve): number =>
       bisect(0, 0.5, 0.001, (share) => distance(pointOn(curve, share), curve[0]) < port(from) * length)[0]
     return sliceOf(way, leaving(way), 1 - leaving(sliceOf(way, 1, 0)))

@@ -1,4 +1,8 @@
-/** Collects the input of the graph's layers: the cluster, the geometry and the user's selections. */
+/**
+ * Builds the `SceneInput`, the one object that all the layers read. It combines the cluster at the cursor,
+ * the geometry from `stage.ts`, and the user's selections. This file also decides which calls and messages
+ * are drawn, so that the layers, the hit test and the legend agree.
+ */
 
 import { groups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
@@ -40,7 +44,7 @@ export interface Staging extends Geometry {
   readonly formats: FitOptions
   readonly viewport: Viewport
   readonly progress: Progress
-  /** Who has which bubble. Undefined if the nodes show their lists or entries instead. */
+  /** Which nodes have which speech bubble. Undefined if the nodes show their lists or entries instead. */
   readonly speech?: Speech | undefined
 }
 
@@ -53,11 +57,14 @@ export interface SceneContext {
   readonly pointed: MenuTarget | null
   /** The nodes on side A while a partition is being drawn. */
   readonly sideA: ReadonlySet<number> | null
-  /** The scale of the dial, if its timeout circle is a handle. */
+  /** The dial's scale. Set only if the user can drag the dial's timeout circle. */
   readonly dial?: DialScale & { readonly isHeld: boolean }
-  /** The node that the side panel's chart or sentences follow. */
+  /** The node that the side panel's chart or explanation is about. */
   readonly charted?: number | null
-  /** Whether the side panel's sentences are in view, so that a path can refer to them by number. */
+  /**
+   * Whether the side panel's numbered sentences are visible, so that the path's arrows can show their
+   * numbers.
+   */
   readonly hasSentences?: boolean
   /** Overrides the player's playback speed, for an exported animation. */
   readonly roundsPerSecond?: number
@@ -72,11 +79,14 @@ export interface SceneInput extends Staging, SceneContext {
   readonly selectedSubject: number | null
   readonly messages: readonly Drawn<ShownMessage>[]
   readonly calls: readonly Call[]
-  /** Whether only the calls and messages that bring something newer are drawn in full. */
+  /** Whether redundant calls and messages are hidden or faded (see `redundant-messages.ts`). */
   readonly isThinned: boolean
-  /** Set where the picture explains beliefs instead of showing the calls. It has arrows only in a tree or a partition. */
+  /**
+   * The past messages to draw in place of the round's calls, or null to draw the calls. Its lists are empty
+   * except in the tree layout and in a partition.
+   */
   readonly news: News | null
-  /** The node whose belief is explained, and the messages that led to it. */
+  /** The node whose belief is being explained. `path` holds the messages that led to that belief. */
   readonly explained: number | null
   readonly path: readonly NumberedHop[]
   readonly walls: readonly Wall[]
@@ -111,14 +121,15 @@ export function sceneInputOf(
   const { motion, spread, step } = cluster
   const isRoundOver = isBetweenRounds(cluster)
   const news = showsNews(cluster, staging, observer) ? shownNews(cluster, staging, muted) : null
-  // A race has two pictures, and no room for their sentences.
+  // A comparison has no path, because its two pictures leave no space for the sentences that explain one.
   const hasPath = news !== null && staging.layoutName !== 'tree' && !context.compared
   const wanted = hasPath ? (cluster.explained?.() ?? null) : null
-  // The chart keeps its node while the timeout is dragged, and the path must lead to the same one.
+  // Prefer the side panel's node. The chart stays on one node while the timeout is dragged, and the path must
+  // match it.
   const inPanel = readNode(context.charted, cluster.size)
   const target = wanted === null ? null : (inPanel ?? wanted)
   const path = target === null ? [] : pathOf(cluster, target).filter((hop) => isUnmuted(hop, muted))
-  // Without a path or the panel, nothing would say what the ring means.
+  // The explained node gets a ring, so set it only if a path or the side panel shows what that ring means.
   const explained = path.length > 0 || target === inPanel ? target : null
   const mainNode = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
@@ -128,9 +139,9 @@ export function sceneInputOf(
     if (isThinned)
       return collapseRedundant(visible, (member) => staging.level === 'table' || member === cluster.focus)
     if (showsAll && visible.length <= MAX_MESSAGES) return visible
-    // A storm fills its links from end to end.
+    // In a message storm, sample the whole list, so that the messages are spread along each link.
     if (isStorm(run.simulation)) return sampleEvenly(visible)
-    // With relay, each link carries many messages. Without one for each, the busiest cluster would look idle.
+    // With relay, each link carries many messages. Keep one per link, or the busiest cluster would look idle.
     const links = showsAll ? groups(visible, ({ from, to }) => from * cluster.size + to) : null
     if (links && links.length <= MAX_MESSAGES) return links.map(([, [oldest]]) => oldest as Item)
     const isRelevant = (item: Item): boolean =>
@@ -142,27 +153,29 @@ export function sceneInputOf(
   const isLateReply = ({ kind }: ShownMessage): boolean =>
     isRoundOver && arrows[kind ?? -1]?.isHollow === true
   const hasTooManyCalls = cluster.size > MAX_FULLY_LINKED && (motion === 'playing' || spread !== null)
-  // All the calls in a honeycomb would be a tangle.
+  // A honeycomb has too many calls to draw, so it shows only the focus member's, and none if the topic is a
+  // partition.
   const isOffTopic = ({ from, to }: Pick<Call, 'from' | 'to'>): boolean =>
     staging.layout.isHoneycomb === true &&
     (cluster.topicSides !== undefined || (from !== cluster.focus && to !== cluster.focus))
-  // A followed update has arrows of its own, which leave out only the calls that were lost.
+  // `layers/spread.ts` draws a followed update's arrows. It omits lost calls, so only those are kept here.
   const isCallShown = ({ from, to, isLost }: Call): boolean =>
     spread ? isLost && cluster.observes(to) && spread.has(from) !== spread.has(to) : !isOffTopic({ from, to })
   const isMessageShown = (message: ShownMessage): boolean => {
-    // A picture shows one time, so nothing is in flight among arrows of the past.
+    // Hide the messages in flight while past messages are drawn, so that the picture does not mix two times.
     if (news && motion === 'still') return !isRoundOver && path.length + news.deliveries.length === 0
     if (!spread) return !isLateReply(message) && !(isRoundOver && isOffTopic(message))
     return message.isNews || (!isRoundOver && (spread.has(message.from) || spread.has(message.to)))
   }
-  // Purple means an update only where it does on the nodes too.
+  // Highlight a message as an update only if some node is shaded too, because the shades explain the colour.
   let hasShadedNode: boolean | undefined
   const tinted = (message: ShownMessage): ShownMessage => {
     if (!message.isNews || spread) return message
     hasShadedNode ??= cluster.order.some((node) => cluster.metric.shade(node) > 0)
     return hasShadedNode ? message : { ...message, isNews: false }
   }
-  // An action also moves the cursor, by one tick, but what it did must stay in sight.
+  // Only "Next round" counts as slow. A user action also moves the cursor by a tick, and a flying card would
+  // hide its effect.
   const isNextRound = motion === 'stepping' && run.simulation?.player.store.get().lastMove === 'slow-round'
   const speed = context.roundsPerSecond ?? run.controls.speed
   // While the cluster's size changes, the view state and the pointer may name a node that is not drawn.
@@ -197,12 +210,15 @@ export function sceneInputOf(
   }
 }
 
-/** Whether the arrows show how nodes came by their beliefs. A tree always does, because they are its branches. */
+/**
+ * Whether to draw the past messages that led to the nodes' beliefs. The tree layout always does, because
+ * those messages are its edges.
+ */
 function showsNews(cluster: Cluster, { layoutName, level }: Staging, observer: number | null): boolean {
   const { news, spread, motion, step, isFocusInTrouble, topicSides, network } = cluster
   if (!news || spread || layoutName === 'age') return false
   if (layoutName === 'tree') return true
-  // After a partition has healed, only the calls show how its sides may meet.
+  // After a partition has healed, keep the calls, because only they show how the sides can reconnect.
   const isHealed = topicSides !== undefined && network.sides === null
   return (
     isFocusInTrouble && motion === 'still' && !step && level !== 'table' && observer === null && !isHealed
@@ -210,7 +226,8 @@ function showsNews(cluster: Cluster, { layoutName, level }: Staging, observer: n
 }
 
 function shownNews(cluster: Cluster, { layoutName }: Staging, muted: Muted): News {
-  // Within a round, a partition's messages are drawn as they are, and the lost ones have their crosses already.
+  // In the middle of a round, the messages in flight are drawn instead, and they already show a partition's
+  // losses.
   if (layoutName !== 'tree' && !(cluster.topicSides && isBetweenRounds(cluster))) return NO_NEWS
   const { deliveries, probe, lost } = newsOf(cluster)
   const isShown = (hop: Hop): boolean => isUnmuted(hop, muted)
@@ -243,13 +260,19 @@ export function showsEntries({ cluster, level, speech }: SceneInput): boolean {
   return cluster.lists !== null && level !== 'dot' && !speech
 }
 
-/** Whether a node's body shows its own belief, as on a crowd's dial or tree. In a mesh it never does. */
+/**
+ * Whether each node's body is coloured by that node's belief. That is so only for a large cluster in the dial
+ * or tree layout.
+ */
 export function showsBeliefsOnBodies(input: SceneInput): boolean {
   const { cluster, layoutName, observer } = input
   return isCrowd(cluster) && layoutName !== 'links' && observer === null && !showsEntries(input)
 }
 
-/** Whether the picture rests at the end of a round. Its arrows then sum that round up; otherwise they are messages. */
+/**
+ * Whether the cursor is paused at the end of a round. The arrows then summarise that round instead of showing
+ * messages in flight.
+ */
 export function isBetweenRounds({ motion, position }: Cluster): boolean {
   return motion === 'still' && Number.isInteger(position)
 }

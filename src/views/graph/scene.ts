@@ -1,6 +1,8 @@
 /**
- * Combines the graph's layers into a scene. Shapes are painted on the canvas and text goes into the SVG
- * layer; an export uses both.
+ * Builds the graph's scene from a `SceneInput` (`scene-input.ts`). Each file in `layers/` returns the shapes
+ * of one part of the picture as plain data, and this file stacks them and keeps their labels from
+ * overlapping. `renderer.ts` paints the shapes on a canvas and puts the text into an SVG layer; an export
+ * uses both.
  */
 
 import { NO_CHANGES } from '../../model/lists/changes.ts'
@@ -74,11 +76,12 @@ export function graphScene(input: SceneInput): GraphScene {
     const own = [...list, ...body]
     const texts = own.filter(isLabel)
     for (const shape of own) if (!isLabel(shape)) shapes.push(shape)
-    // A bare name is no list, and screen readers get it from the node's button.
+    // Only a group with list text gets an accessible label. Screen readers get the node's name from its
+    // button.
     const label = list.some(isLabel) ? (titleOf?.(node) ?? null) : null
     if (texts.length > 0) groups.push({ kind: 'list', label, shapes: texts })
   }
-  // The ring comes first, so that it does not hide its node's timer.
+  // The ring is drawn first, so that it does not hide the node's timer bar.
   shapes.push(...ringShapes(input), ...timerShapes(input))
   const tags = nameTags(input)
   const crosses = crossBoxes(input, arrows)
@@ -130,7 +133,8 @@ export function graphScene(input: SceneInput): GraphScene {
         ...signs.flatMap(({ node, shapes }) => (node !== null && stepNodes.includes(node) ? shapes : [])),
       ],
     }
-    // The bodies show no belief, so what the step has changed is seen only in what is said.
+    // The bubbles go above the veil, because they are the only place that shows which beliefs the step
+    // changed.
     const visible = [...uncovered(groups, covers), above, ...uncovered(textBubbles, covers)]
     return { shapes, groups: [...visible, ...stepGroups], cards: [] }
   }

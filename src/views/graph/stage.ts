@@ -1,6 +1,8 @@
 /**
- * Holds the graph's state between frames: the current layout, its fit to the screen, and the progress of the
- * animations. It does not use the DOM, so tests and exports can run it too.
+ * Computes where everything is on each frame. The stage updates a layout (`layout/layout.ts`), scales it to
+ * the screen (`layout/fit.ts`), and eases the nodes towards the result; `scene-input.ts` passes that
+ * `Staging` on to the layers. It holds the graph's state between frames and does not use the DOM, so tests
+ * and exports can run it too.
  */
 
 import { type Cluster, isCrowd } from '../../model/cluster.ts'
@@ -31,9 +33,9 @@ const LAYOUTS: Readonly<Record<LayoutName, (cluster: Cluster) => Layout>> = {
 /** The part of the view state that affects the layout. */
 type StageState = Pick<ViewState, 'arrange'> &
   Partial<Pick<ViewState, 'oneRow' | 'present' | 'view' | 'observer'>> & {
-    /** Whether the dial's timeout is being dragged, during which the dial holds still. */
+    /** Whether the dial's timeout is being dragged. The dial keeps its scale and position during the drag. */
     readonly isHeld?: boolean
-    /** Whether the picture is one of two that race. */
+    /** Whether this graph is one of the two in a comparison. */
     readonly isRacing?: boolean
   }
 
@@ -53,6 +55,7 @@ export interface Stage {
   readonly isAtRest: boolean
 }
 
+/** An elapsed time that finishes every animation immediately. */
 export const AT_ONCE = Number.POSITIVE_INFINITY
 /** The time constant of the easing after a change of layout or fit. */
 const GLIDE_MS = 240
@@ -69,9 +72,9 @@ function showsOneRow(
   { oneRow, present, view, isRacing }: StageState,
   { zoom }: Viewport,
 ): boolean {
-  // In half of a projector's width, whole lists cannot be read.
+  // In a presented comparison, each graph has half the screen, which is too narrow for whole lists.
   if (present) return oneRow || view === COMPARE
-  // A race is about one member. Zooming in brings the lists back.
+  // A comparison of a failure or an update is about one member. Whole lists return when the user zooms in.
   return Boolean(isRacing && zoom.k === 1 && (cluster.spread || cluster.isAboutFailure?.()))
 }
 
@@ -153,7 +156,7 @@ export function createStage(): Stage {
       }
       if (!areSame(cluster.moment, moment)) {
         if (layout.update(cluster)) needsFit = true
-        // A failed node gave up the room for its list, so fit again when it restarts.
+        // No space is reserved for a failed node's list, so fit again when that node restarts.
         if (target?.formats.failed.some((node) => cluster.state(node) === 'running')) needsFit = true
       }
       moment = cluster.moment
@@ -165,7 +168,8 @@ export function createStage(): Stage {
       // During a drag the picture keeps its scale, so that the node stays under the pointer.
       if (target === null || isResized || (needsFit && held === null)) {
         const formats = listFormats(cluster, layoutName, layout, viewport, isOneRow)
-        // Once the cards have run out of room, they stay short, or away, until playback stops. Otherwise they would flicker.
+        // Once the cards have been shortened or dropped during playback, keep them so until it stops.
+        // Otherwise they would flicker.
         const last = isPlaying && !isResized && target?.layout === layout ? target : null
         const wasCramped = formats.lists.at(-1)?.card && (last?.level === 'number' || last?.level === 'dot')
         const geometry = fitLayout(
@@ -204,8 +208,9 @@ export function createStage(): Stage {
 }
 
 /**
- * The fit finds room for the lists where the nodes will come to rest. On the way there, this turns a list aside that
- * would leave the room or cover something, and hides it if that does not help.
+ * Returns the staging with the lists placed again for the nodes' current positions, because the fit places
+ * them only for the resting positions. A list that would leave the plot area or cover something is rotated
+ * around its node, or hidden if no direction is free.
  */
 function withListsInView(shown: Staging): Staging {
   const { sizes, scale, radius, positions, labelSides, layout, formats } = shown

@@ -1,4 +1,4 @@
-/** The shade behind nodes that belong together. */
+/** Builds the tinted background behind a group of nodes. */
 import { cross, polygonContains, polygonHull, range } from 'd3'
 import { bisect, type Point } from '../../ui/draw/geometry.ts'
 import type { Polygon } from '../../ui/draw/shape.ts'
@@ -12,7 +12,10 @@ function cornerAt([x, y]: Corner, reach: number, angle: number): Corner {
   return [x + reach * Math.cos(angle), y + reach * Math.sin(angle)]
 }
 
-/** Returns a hull with rounded corners, `reach` pixels beyond the members. It has a hole around each of the `others`. */
+/**
+ * Returns a hull with rounded corners that extends `reach` pixels beyond the members. It has a hole around
+ * each of the `others` that lies inside it.
+ */
 export function tintAround(
   members: readonly Point[],
   reach: number,
@@ -25,7 +28,8 @@ export function tintAround(
   )
   const hull = polygonHull(rounded) ?? []
   const start = hull.slice(0, 1)
-  // A disc in the paper's colour would hide the messages behind it. So the outline itself goes round each hole, the other way.
+  // Cut each hole by tracing it in the opposite winding order. A background-coloured disc would hide the
+  // messages below.
   const holes = others
     .map(({ x, y }): Corner => [x, y])
     .filter((centre) => polygonContains(hull, centre))

@@ -1,4 +1,4 @@
-/** Keeps the sentences below the caption in step with the run, and with what the graph has drawn. */
+/** Returns the sentences below the caption, and updates them when the run or the graph's marks change. */
 import { useCluster } from '../../model/read.ts'
 import { useLive } from '../../model/use-run.ts'
 import type { SessionHandle } from '../../session/session.ts'
@@ -13,6 +13,6 @@ export function useKeyLines(run: SessionHandle): readonly [string, string?] {
   const hasBubbles = useStore(marksOf(useLive(run)), ({ names }) => names?.has('bubbles'))
   if (!cluster) return ['']
   const { arrange, observer } = run.viewState.get()
-  // Viewed as one node, the graph has no shades for the key to explain.
+  // When the cluster is viewed as one observer, the graph has no shades, so show the rule instead of the key.
   return observer === null ? linesBelowCaption(cluster, arrange, t, hasBubbles) : [ruleOf(cluster, t)]
 }

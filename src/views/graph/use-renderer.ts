@@ -68,7 +68,8 @@ export function useRenderer(
       buttons.length > MAX_MOVING_BUTTONS && !(input.cluster.motion === 'still' && current.isAtRest)
     box.toggleAttribute('data-moving', lags)
     if (lags) return
-    // During playback, only a button with a visible ring follows every frame. The others move when the view renders.
+    // During playback, move only a hovered or focused button on every frame, because its outline is visible.
+    // The others move when React renders the view.
     if (input.cluster.motion === 'playing' && !current.isAtRest) {
       for (const button of buttons) if (button.matches(':hover, :focus-visible')) placeButton(button, input)
       return

@@ -25,10 +25,7 @@ export interface GraphZoom {
 
 /** A drag shorter than this is a click, in pixels. */
 export const CLICK_DISTANCE = 5
-/**
- * How far a zoomed picture can be panned past its edge, in pixels. It gives a node at the edge room for its
- * table.
- */
+/** How far a zoomed picture can be panned past its edge, in pixels, so that an edge node's table can be seen. */
 const MAX_OVERSCROLL = 260
 
 /** Attaches d3-zoom to the stage. The zoom is reset when the number of nodes changes. */
@@ -94,11 +91,11 @@ export function useZoom(
       target.on('.zoom .pinch', null)
     }
   }, [stage, control, nodes])
-  // A resize fits the layout again. The point of the layout that was in the middle of the stage returns there.
+  // A resize fits the layout again. Pan afterwards, so that the same point of the layout stays in the middle.
   const lastInput = useRef<SceneInput | null>(null)
   usePainter(() => {
     const [before, now] = [lastInput.current, renderer.current?.input]
-    // A hidden graph has no size, and the next visible one continues from the last.
+    // Skip a hidden graph, which has no size. When it reappears, it is compared with the last visible frame.
     if (!now || now.viewport.size.width <= 1) return
     lastInput.current = now
     if (!before || now.viewport.zoom === NO_ZOOM || !isResized(before.viewport, now.viewport)) return

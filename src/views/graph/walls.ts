@@ -93,7 +93,7 @@ function wallBetween(
     gap =
       greatest([gap, gapAt(gap.angle - turn), gapAt(gap.angle + turn)], ({ clearance }) => clearance) ?? gap
   const { dx, dy, at, clearance } = gap
-  // A honeycomb's rows interlock, so a wall has to graze them.
+  // A honeycomb's rows interlock, so accept a narrower gap there.
   if (clearance < (isHoneycomb(cluster) ? 0.7 : 1.5) * radius) return null
   const [first = 0, last = 0] = extent(spanned, ({ x, y }) => y * dx - x * dy)
   const overhang = Math.max(24, 3 * radius)

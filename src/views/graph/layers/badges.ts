@@ -1,4 +1,4 @@
-/** Draws the small signs beside a node: its role, a wrong clock, slowness. */
+/** Draws the badges beside a node, which show its role, a skewed clock or slowness. */
 import { initiatorOf } from '../../../model/cards/claims.ts'
 import type { Badge } from '../../../model/cluster.ts'
 import { perObject } from '../../../sim/core/per-object.ts'
@@ -21,7 +21,7 @@ const ASIDE = [1, -1].flatMap((sign) => [
 ])
 const ICONS = { clock: addClockSymbol, slow: addSlowSymbol, seed: addSeedSymbol }
 
-/** The badges that have been placed in a picture, by node, so that a neighbour's can avoid them. */
+/** The boxes of the badges placed so far in a picture, by node, so that later badges can avoid them. */
 const badgeBoxes = perObject((_input: SceneInput) => new Map<number, Box>())
 
 /**
@@ -33,7 +33,7 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   const badges: Badge[] = [...cluster.badges(node)]
   if (cluster.state(node) === 'paused' && (level === 'table' || level === 'card') && !input.sizes?.card)
     badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
-  // A table has no column for it.
+  // Tables do not show whose own ping failed, so a badge does.
   if (level === 'table' && input.observer === null && initiatorOf(cluster)?.node === node)
     badges.unshift({ icon: null, text: input.t.sentences.ownPing(node) })
   const icons = badges.filter(({ icon }) => icon).map((badge) => ({ ...badge, text: '' }))
@@ -72,7 +72,7 @@ function placeBadges(input: SceneInput, node: number, shown: readonly Badge[]) {
     const placed = [...badgeBoxes(input)].filter(([other]) => other !== node).map(([, box]) => box)
     return [...withGap(input.positions, input.radius), ...listBoxesOf(input), ...withGap(placed, 2)]
   }
-  // A large cluster has no free place, and searching it for every badge would be slow.
+  // In a large cluster, ignore the neighbours. No position is clear of them, and the search would be slow.
   const clear = firstClear(boxes, cluster.size > MAX_FULLY_LINKED ? own : [...own, ...neighbours()])
   const box = clear ?? firstClear(boxes, own) ?? firstClear(boxes, body) ?? (boxes[0] as Box)
   return { shown, box, isClear: clear !== undefined }

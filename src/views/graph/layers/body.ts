@@ -40,7 +40,10 @@ export function bodyLabel({ x, y }: Point, text: string, radius: number, tint: n
   }
 }
 
-/** Draws a body in the look of its node's own belief. Its outline and its lightness tell the beliefs apart without colour. */
+/**
+ * Returns a body coloured by its node's own belief. Beliefs also differ in outline and lightness, so colour
+ * is not the only cue.
+ */
 export function stanceBody(at: Point, r: number, { kind, belief, isWrong, left }: Stance): Shape[] {
   const { fill } = lookOf(belief, isWrong)
   if (kind === 'failed') return [disc(at, r, fill, null)]
@@ -53,14 +56,17 @@ export function stanceBody(at: Point, r: number, { kind, belief, isWrong, left }
   return [{ shape: 'arc', ...at, r: 1.3 * r, from: 0, to: left, ink: fill, width: 0.22 * r, dash: [] }, body]
 }
 
-/** The same in a suspicion's tree. There the timer is a bar, and the member's label says whether the belief is wrong. */
+/**
+ * Like `stanceBody`, for a suspicion's tree. It has no timer arc and no mark for a wrong belief, because a
+ * bar and the member's label show those.
+ */
 export function treeBody(at: Point, r: number, stance: Stance): Shape {
   if (!accuses(stance)) return disc(at, r, 'paper', 'soft')
   const { fill, isSolid } = lookOf(stance.belief)
   return { ...disc(at, r, fill, fill, 1.5), tint: isSolid ? 0.75 : 0.5 }
 }
 
-/** The smallest radius, in pixels, at which a body has room for a detailed symbol. */
+/** The smallest radius, in pixels, at which a detailed symbol fits in a body. */
 const DETAILED = 7
 
 export function addIdleBody(
@@ -113,7 +119,7 @@ function addLoggedBody(shapes: Shape[], position: Point, r: number, hasLog: bool
 }
 
 /**
- * Draws a node's body according to one observer's belief. Returns false if a symbol leaves no room for the
+ * Draws a node's body according to one observer's belief. Returns false if a symbol takes the place of the
  * name.
  */
 export function addBelievedBody(shapes: Shape[], position: Point, r: number, belief: number): boolean {

@@ -1,6 +1,7 @@
 /**
- * Draws what stands beside the nodes in place of their cards: the focus member's true state, and the bubbles of what the
- * others believe. They are placed where the nodes will come to rest, and move with them.
+ * Places and draws the speech bubbles that replace the nodes' cards: a label with the focus member's actual
+ * state, and bubbles with the other nodes' beliefs about it. Bubbles are placed for the nodes' resting
+ * positions, and then offset to follow the moving nodes.
  */
 import { cross, polygonContains, polygonHull, range, sort } from 'd3'
 import { claimKindOf, initiatorOf, reasonOf, subjectOf } from '../../../model/cards/claims.ts'
@@ -37,10 +38,13 @@ import { sharedBubble, signKey } from './shared-bubbles.ts'
 const TAIL = 5
 const MAX_OUTSIDE_TAIL = 40
 const TEXT_SIZES = { truth: 14, compactTruth: 11.5, label: 11, words: 12, compactWords: 10.5 }
-/** Signs shrink when the nodes are closer than this. */
+/** Symbol bubbles shrink when neighbouring nodes are closer than this many pixels. */
 const FULL_SIGN_SPACING = 27
 
-/** A black label is read as a death notice. */
+/**
+ * The colour of the actual state's label. A running member gets green, because a black label suggests that it
+ * is dead.
+ */
 const TRUTH_FILLS: Partial<Record<ActualState, Ink>> = { running: 'okText', killed: 'alarmText' }
 
 const UP = { x: 0, y: -1 }
@@ -48,17 +52,17 @@ const DOWN = { x: 0, y: 1 }
 const SIDES = [1, -1].map((x) => ({ x, y: 0 }))
 const CORNERS = cross([-1, 1], [1, -1], (y, x) => ({ x, y }))
 
-/** Returns them in the order in which they get room. They keep clear of the boxes in `covered`. */
+/** Returns the bubbles in the order in which they were placed. They avoid the boxes in `covered`. */
 export function bubblesOf(input: SceneInput, covered: readonly Box[] = []): Bubble[] {
   const { cluster, speech, viewport, muted } = input
   if (!speech) return []
   const board = createBoard(input, covered)
   const isShown = ({ belief }: Stance): boolean => !muted.beliefs.has(belief)
   const named = new Set([...(cluster.topicSides ? [] : [cluster.focus]), ...labelledStopped(input)])
-  // In a tree, that node is the root, and has arrows on all sides.
+  // In a tree the initiator gets no bubble, because it is the root and has arrows on all sides.
   const initiator = input.layoutName === 'tree' ? null : initiatorOf(cluster)
   const own = speech.own.filter((stance) => stance.node !== initiator?.node && isShown(stance))
-  // In a partition, the nodes of a crowd would need too many words.
+  // A large partitioned cluster uses symbols, because its texts would not fit.
   const form = isCrowd(cluster) && cluster.topicSides ? 'signs' : speech.form
   const bubbles = [
     ...[...named].flatMap((node) => truthLabel(board, node) ?? []),
@@ -74,7 +78,10 @@ export function bubblesOf(input: SceneInput, covered: readonly Box[] = []): Bubb
   )
 }
 
-/** Signs have no text, so they go on the canvas. The first to get room is drawn last, above any tail. */
+/**
+ * Returns the SVG groups of the bubbles that have text; symbol bubbles go on the canvas. The order is
+ * reversed, so that the first bubbles placed are drawn above the tails of later ones.
+ */
 export function bubbleGroups(bubbles: readonly Bubble[]): Group[] {
   return bubbles
     .filter(({ form }) => form !== 'sign')
@@ -99,16 +106,22 @@ function truthLabel(board: Board, node: number): Bubble | null {
   return placeBubble(board, node, 'truth', balloon(tag, fill))
 }
 
-/** A bubble that has no room says less. A node that accuses nobody needs no reason, and has no sign. */
+/**
+ * Returns a node's bubble in the longest form that fits: with a reason, as words, or as a symbol. A node that
+ * accuses nobody gets words or no bubble.
+ */
 function ownBubble(board: Board, stance: Stance, form: Speech['form']): Bubble[] {
   const worded =
     (form === 'reasons' && accuses(stance) && reasonBubble(board, stance)) ||
     (form !== 'signs' && shortBubble(board, stance))
   if (worded) return [worded]
-  return accuses(stance) ? [symbolBubble(board, stance, form !== 'signs')] : []
+  return accuses(stance) ? [placeSignBubble(board, stance, form !== 'signs')] : []
 }
 
-/** It names its node, because it may have to stand some way off. */
+/**
+ * Returns a bubble with a belief and its reason. The text names the node, because the bubble may be placed
+ * far from it.
+ */
 function reasonBubble(board: Board, stance: Stance): Bubble | null {
   const { cluster, t } = board.input
   const claim = t.sentences.one(stance.node, wordingOf(board.input, stance)[0] as string)
@@ -121,7 +134,10 @@ function reasonBubble(board: Board, stance: Stance): Bubble | null {
   )
 }
 
-/** The places at one distance from a node. Outside a honeycomb the first face away from the arrows, which are on the inside. */
+/**
+ * Returns the candidate boxes at `gap` pixels from a node. Except in a honeycomb, outward ones come first,
+ * because the arrows are on the inside.
+ */
 function placesAround({ input, positions, area }: Board, node: number, gap: number, size: Size): Box[] {
   const position = positions[node] as Point
   const outwards = directionOf(centroid(positions), position)
@@ -139,8 +155,8 @@ function placesAround({ input, positions, area }: Board, node: number, gap: numb
 }
 
 /**
- * Places a label as close to its node as it can be without covering anything. Open ground is better than a gap between a
- * honeycomb's rows, and a longer tail is better than a place inside a ring.
+ * Places a bubble as close to its node as possible without covering anything. It prefers the space outside
+ * the cluster, even if that needs a longer tail. Returns null if there is no free place.
  */
 function placeBubble(board: Board, node: number, form: Bubble['form'], text: Balloon): Bubble | null {
   const { input, positions, bodies, taken, area, scale } = board
@@ -165,7 +181,7 @@ function placeBubble(board: Board, node: number, form: Bubble['form'], text: Bal
   const place =
     (input.layout.isHoneycomb ? clearOfNeighbours() : outside()) ??
     firstClear(placesUpTo(area.height / 2), [...taken, ...bodies], area) ??
-    // A fact must be shown, even at the cost of covering something.
+    // The actual state must be shown, even if its label covers something.
     (form === 'truth' && placesAround(board, node, nearest, text)[0])
   if (!place) return null
   taken.push(place)
@@ -176,7 +192,7 @@ function wordingOf({ cluster, t }: SceneInput, stance: Stance): readonly string[
   return t.sentences.claims[claimKindOf(cluster, stance)](subjectOf(cluster, [stance], t))
 }
 
-/** Returns null if the words have no room right beside the node. */
+/** Returns a bubble with the belief in a few words, or null if that does not fit right beside the node. */
 function shortBubble(board: Board, stance: Stance): Bubble | null {
   const { input, positions, bodies, taken, area, scale } = board
   const { node } = stance
@@ -191,7 +207,7 @@ function shortBubble(board: Board, stance: Stance): Bubble | null {
       style,
     )
     const places = placesAround(board, node, gap, bubble)
-    // A crowd has hundreds of bodies, and only a few can be in the way.
+    // Test only nearby obstacles, because a large cluster has hundreds.
     const surroundings = squareAt(positions[node] as Point, gap + bubble.width + bubble.height)
     const near = [...taken, ...bodies].filter((box) => overlaps(box, surroundings))
     const place = firstClear(places, near, area)
@@ -202,8 +218,11 @@ function shortBubble(board: Board, stance: Stance): Bubble | null {
   return null
 }
 
-/** Signs do not meet each other, so only words need to know where they are. */
-function symbolBubble(board: Board, stance: Stance, isAmongWords: boolean): Bubble {
+/**
+ * Returns a bubble with only a symbol. Symbols are too small to overlap each other, so one is recorded as an
+ * obstacle only if `isAmongWords`.
+ */
+function placeSignBubble(board: Board, stance: Stance, isAmongWords: boolean): Bubble {
   const { input, positions, taken, scale } = board
   const size = scaled(SIGN_SIZE, Math.min(scale, input.spacing / FULL_SIGN_SPACING))
   const placeAt = (way: Point): Box =>
@@ -214,7 +233,7 @@ function symbolBubble(board: Board, stance: Stance, isAmongWords: boolean): Bubb
   return attach(board, stance.node, 'sign', place, (box, tip) => signBubble(box, tip, stance.belief))
 }
 
-/** Moves a place along with its node, and draws the bubble there. */
+/** Returns the bubble drawn at `place`, offset by its node's current distance from the resting position. */
 function attach(board: Board, node: number, form: Bubble['form'], place: Box, draw: Balloon['draw']): Bubble {
   const { input, positions } = board
   const position = positionOf(input, node)

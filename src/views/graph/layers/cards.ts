@@ -41,7 +41,7 @@ function kindOf({ kinds }: SceneInput, { kind, name }: ShownMessage): string {
   return name?.() ?? kinds[kind ?? -1]?.name ?? ''
 }
 
-/** Places the card of the message under the pointer, as an array of at most one. */
+/** Places the card of the message under the pointer. Returns an array of at most one card. */
 export function placeCards(input: SceneInput): PlacedCard[] {
   const { messages, cluster, radius, viewport } = input
   const flying = messages.filter(({ loss }) => loss === null)

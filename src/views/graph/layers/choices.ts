@@ -1,4 +1,7 @@
-/** Draws the partners on offer and the calls that the user has chosen. Both are dashed, because they have not happened. */
+/**
+ * Draws the partners that the user can pick and the calls that the user has chosen. Both are dashed, because
+ * they have not happened yet.
+ */
 import { outlinedRect, type Shape } from '../../../ui/draw/shape.ts'
 import { RING_REACH, squareAt } from '../layout/list-placement.ts'
 import { arrowheads, curved, routeBetween } from '../routes.ts'
@@ -9,7 +12,7 @@ const HEAD_PX = 14
 
 export function choiceShapes(input: SceneInput): Shape[] {
   const { pending = [], offered = [] } = input.cluster.choices ?? {}
-  // Every dashed circle is taken: by the ring of a stale or dead member, and by the outlines.
+  // Use squares, because dashed circles already mark rings of beliefs and outlined nodes.
   const boxes = offered.map((node): Shape => {
     const box = squareAt(positionOf(input, node), RING_REACH * radiusOf(input, node))
     return { ...outlinedRect(box, 'ink', 2), dash: DASH }

@@ -10,7 +10,7 @@ import type { SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'
 
 const TIMEOUT_DASH = [7, 5]
-/** The timeout's label makes way for its handle. */
+/** How far the timeout's label is raised, so that it does not cover the drag handle. */
 const ABOVE_KNOB_PX = 22
 
 export function dialShapes({ cluster, projection, viewport }: SceneInput): Shape[] {

@@ -45,13 +45,13 @@ export interface ExchangeScene {
 const LIFT = [0, 0.08] as const
 export const FLIGHT = [0.12, 0.52] as const
 const MERGE = [0.55, 1] as const
-/** The share of its flight that the copy moves as it lifts off the list. */
+/** The fraction of its flight that the card covers during the LIFT phase. */
 const LIFTED = 0.02
 /** How far from the sender's ring a copy starts if it grows out of the node, in pixels. */
 const START_GAP = 8
-/** The points of the arrow that a card and its tab avoid, as shares of its length. */
+/** The points of the arrow that a card and its tab avoid, as fractions of its length. */
 const ARROW_SHARES = [0.1, 0.3, 0.5, 0.7, 0.85, 0.97]
-/** The ever smaller forms that a merge tries if it would hide a node. */
+/** The smaller forms of the merge block to try, in order, if the block would cover a node. */
 const COMPACT_FORMS = [
   { compactScale: 1 },
   { compactScale: 1, omitsNames: true },
@@ -85,7 +85,8 @@ export function exchangeScene(
   let placed = place(whole)
   const gap = distance(placed.card, placed.block)
   if (placed.card.y !== placed.block.y || gap > placed.card.width) {
-    // Row beside row, the card needs no names, and without them it may fit there, or much nearer.
+    // The card is not next to the table. Try it without names: the aligned table has them, and a narrower
+    // card may fit closer.
     const narrow = place(mergeBlockOf(input, tables, merge, { omitsNames: true }))
     const isInLine = narrow.card.y === narrow.block.y
     if (isInLine && distance(narrow.card, narrow.block) < gap / 2) placed = narrow
@@ -105,7 +106,7 @@ export function exchangeScene(
   const merged = clamp((progress.step - MERGE[0]) / (MERGE[1] - MERGE[0]), 0, 1)
   const senderBox = listBoxOf(input, from)
   const half = { x: (copy.width / 2) * scale, y: (copy.height / 2) * scale }
-  // Where the sender shows no whole list to lift the copy from, it grows out of the node.
+  // If the sender has no table to start from, the card starts at the edge of the node.
   const start =
     senderBox && level === 'table'
       ? moved(moved(centreOf(senderBox), anchor, -scale), half)
@@ -163,8 +164,8 @@ function tabOf(text: string, scale: number): TextBox {
 }
 
 /**
- * Places the tab that says when the message was sent, on whichever edge of the landed card has room. As a line of the
- * card, it would push the merge away from its receiver on a phone.
+ * Places the tab that says when the message was sent, on a free edge of the card's resting box. The text is
+ * not a line of the card, because on a phone a larger card would push the merge away from its receiver.
  */
 function placeTab(
   input: SceneInput,
@@ -218,19 +219,20 @@ function restingPlaces(
   const cardSize = scaled(mergeBlock.copy, scale)
   const block = clearPlace(input, { ...wanted, ...size }, obstacles)
   const bodies = input.positions.map((position) => squareAt(position, input.radius))
-  // A merge can add rows, with which the table would reach over its own node.
+  // A merge can add rows, so check that the table would not cover a node in its original position.
   const mayStay =
     replaced !== null &&
     list !== null &&
     firstClear([{ ...replaced, ...scaled(list, scale) }], bodies) &&
     input.viewport.zoom.k === 1
   if (!mayStay || distance(block, wanted) < replaced.width) return { block, card: { ...block, ...cardSize } }
-  // So far away, the table would seem to be another node's. A phone may still have room at the table's own height.
+  // The block is so far away that the table would seem to be another node's. Look for a place at the table's
+  // own height, which may exist on a phone.
   const { plotArea, tools = [] } = input.viewport
   const shifted = range(0, replaced.width / 2).map((shift) => ({ ...wanted, ...size, x: wanted.x + shift }))
   const inLine = firstClear(shifted, [...bodies, ...tools, ...obstacles.texts], plotArea)
   if (inLine) return { block: inLine, card: { ...inLine, ...cardSize } }
-  // Otherwise the table stays, and the card gives up lining up with it.
+  // Otherwise leave the table where it is, and place the card separately, without aligning their rows.
   const card = clearPlace(
     input,
     { ...wanted, ...cardSize },

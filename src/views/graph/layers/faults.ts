@@ -39,7 +39,7 @@ export function cutLinks(input: SceneInput): readonly NodePair[] {
   const isMesh = topology.shape === 'mesh'
   if (sides !== null && (isMesh || topology.style === 'overlay')) return network.cutLinks
   if (isMesh && size > MAX_FULLY_LINKED) return network.cutLinks
-  // A cut is a fact, so it stays after the nodes have given the link up.
+  // Use all the layout's links, so that a cut is still drawn after the nodes have given the link up.
   const links =
     topology.style !== 'overlay' && input.layoutName === 'links' ? input.layout.links : drawnLinks(input)
   // In a mesh, a cut is drawn even between nodes that have no link yet.
@@ -63,7 +63,10 @@ const WALL_TEXT = 14
 /** Where along a wall its label may go, in order of preference. */
 const LABEL_SHARES = [0.08, 0.92, 0.2, 0.8, 0.35, 0.65, 0.5]
 
-/** Names the first wall and says that all nodes still run, where that covers no node or list. */
+/**
+ * Labels the first wall, and adds a label that all nodes are running if they are. A label with no free place
+ * is omitted.
+ */
 export function wallLabels(input: SceneInput, covered: readonly Box[]): Shape[] {
   const { cluster, walls, viewport, positions, radius, t } = input
   if (walls[0] === undefined) return []
@@ -79,7 +82,7 @@ export function wallLabels(input: SceneInput, covered: readonly Box[]): Shape[] 
     return box ? label.at(box) : []
   }
   const name = place(textTag(text, viewport.textScale), LABEL_SHARES)
-  // Otherwise the word "dead" on both sides is read as a fact.
+  // Without the second label, users would read "dead" in both sides' beliefs as the actual state.
   if (!cluster.detectsFailures || !cluster.order.every(cluster.observes)) return name
   const truth = { ...text, text: t.sentences.allRunning, ink: 'paper' } as const
   const label = textTag(truth, viewport.textScale, { fill: 'okText', padding: { x: 7, y: 1 } })
@@ -112,7 +115,7 @@ function drawCut(shapes: Shape[], input: SceneInput, [a, b]: NodePair): void {
   }
 }
 
-/** Whether a wall sets a side apart. Otherwise its nodes need the side's letter. */
+/** Whether a side has a wall. The nodes of a side without one are marked with the side's letter. */
 export function hasWall({ walls }: SceneInput, side: number): boolean {
   return walls.some((wall) => wall.side === side)
 }
@@ -125,7 +128,7 @@ const TINT_REACH = 2
  * tint.
  */
 export function sideTints({ walls, radius, layout, speech }: SceneInput): Shape[] {
-  // Among bubbles, a shade means that the nodes agree.
+  // While bubbles are shown, a tint means that nodes share a belief, so the sides get none.
   if (speech) return []
   return walls.flatMap(({ members, clearance }) => {
     const reach = Math.min(TINT_REACH * radius, clearance - 2 * WALL_WIDTH)

@@ -1,6 +1,6 @@
 /**
- * Draws the links. A link is faint, except that those of the focus member turn blue while an entry is overdue. It snaps
- * when either end presumes the other dead.
+ * Draws the links. Links are faint, except that the focus member's turn blue while their entries are overdue.
+ * A link snaps when either end reaches a verdict on the other.
  */
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { Call } from '../../../model/cluster.ts'
@@ -37,7 +37,7 @@ function keysOf(calls: readonly Call[]) {
 
 export function mutualLinks(input: SceneInput): readonly Link[] {
   const { cluster, layout, observer, progress } = input
-  // Removing an entry breaks no link, because that snapped with the verdict.
+  // Skip timeouts that only remove a failed entry, because that link already snapped at the verdict.
   const timeouts = (cluster.step?.timeouts ?? []).filter(
     ({ observer, member }) => !isFailed(cluster.step?.changes(observer, member)?.belief ?? LIVE),
   )
@@ -48,7 +48,7 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     timedOut.length > 0 &&
     (isSmall || timedOut.length <= MAX_SNAPPING) &&
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
-  // A partition is about no one member.
+  // A partition has no focus member, and a honeycomb with lists highlights no member's links.
   const hasNoFocus = (layout.isHoneycomb && cluster.lists) || cluster.topicSides
   const focus = observer ?? (hasNoFocus ? null : cluster.focus)
   const isAboutAll = !input.speech || cluster.topicSides !== undefined
@@ -58,7 +58,8 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     if (isHealthy(link) || (isTimedOut(link) && isSnapped(link))) return link
     const isAboutFocus = a === focus || b === focus
     if (!isSnapped(link)) {
-      // The bars at the nodes say that too, and a star of links would hide the news.
+      // Highlight no overdue links among bubbles or past messages. The timer bars show the same, and the
+      // links would hide the arrows.
       const isOverdue = isAboutFocus && !input.speech && !input.news && states.includes('overdue')
       return isOverdue ? link : { a, b, states: BOTH_ALIVE }
     }
@@ -69,7 +70,8 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     return cluster.order
       .filter((node) => node !== observer)
       .flatMap((node) => shown(linkBetween(cluster, observer, node, false)))
-  // A mesh's links would hide the arrows of a followed update. Those of another topology explain them.
+  // While an update is followed, hide a mesh's links, which would obscure its arrows. Other topologies keep
+  // theirs, because the arrows follow them.
   if (cluster.spread && cluster.topology.shape === 'mesh') return []
   const links = layout.links.flatMap(shown)
   if (isSmall) return links
@@ -117,7 +119,10 @@ function straight(
   return { shape: 'strokes', points, ink, width, opacity, dash: [] }
 }
 
-/** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross, and so do those under the news. */
+/**
+ * Returns the opacity of healthy links. They are fainter in a larger cluster, where more of them cross, and
+ * while past messages are drawn.
+ */
 function healthyOpacity({ cluster, news }: SceneInput): number {
   return (news ? 0.4 : 1) * clamp(0.5 / Math.sqrt(cluster.size), 0.08, 0.22)
 }
@@ -135,10 +140,13 @@ function healthyShapes(input: SceneInput, links: readonly Link[]): Shape[] {
   ]
 }
 
-/** The length of a snapped link's stubs in its step, as a share of the link. Shorter ones look like a clock's hands. */
+/**
+ * The length of a snapped link's stubs during a step, as a fraction of the link. Shorter stubs are not
+ * recognisable as a link.
+ */
 const STUB = 0.42
 
-/** How far a link's control point moves aside for an arrow, in node radii. */
+/** How far a link's control point is offset if an arrow would cover the link, in node radii. */
 const BOW = 1.6
 
 function bowed([start, control, end]: Curve, by: number): Curve {
@@ -150,7 +158,7 @@ function unhealthyShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   // For real logs, skip the links along which an accusation's arrow is drawn.
   const accused = new Set(accusationsIn(cluster).map(({ from, to }) => endKey(from, to)))
   const links = all.filter(({ a, b }) => !accused.has(endKey(a, b)) && !accused.has(endKey(b, a)))
-  // An arrow would hide the link that it lies on, so that makes way.
+  // While paused, bend an overdue link aside if a call's arrow would cover it.
   const arrows = cluster.motion === 'still' ? keysOf(input.calls) : []
   const [overdue, stubs]: [Curve[], Curve[]] = [[], []]
   for (const link of links) {
@@ -160,7 +168,8 @@ function unhealthyShapes(input: SceneInput, all: readonly Link[]): Shape[] {
       overdue.push(arrows.includes(endKey(a, b)) ? bowed(way, BOW * input.radius) : way)
       continue
     }
-    // The stubs recoil into their nodes. In a step they stay, to show which link it was.
+    // The stubs shrink into their nodes. During a step they keep a minimum length, to show which link
+    // snapped.
     const snapped = progress.snaps.get(endKey(a, b)) ?? progress.snaps.get(endKey(b, a)) ?? 1
     const rest = cluster.step ? STUB : 0
     const length = rest + (0.48 - rest) * (1 - snapped) ** 2

@@ -17,8 +17,8 @@ import { drawLines, drawSentence } from '../tables/sentence-card.ts'
 import { drawCard, drawTable, type TableInput } from '../tables/table.ts'
 
 /**
- * Whether a node's own list is shown: the node is up, and no other node is the chosen observer. A paused node keeps
- * its data, but is not said to think anything.
+ * Whether a node's own list is shown: the node is up, and no other node is the chosen observer. A paused node
+ * shows its table but no card, because a card describes a current belief.
  */
 function showsOwnList({ cluster, observer, sizes }: SceneInput, node: number): boolean {
   const state = cluster.state(node)
@@ -32,8 +32,8 @@ export function listBoxOf(input: SceneInput, node: number): Box | null {
   const { labelSides, level, sizes, scale, layoutName, cluster } = input
   const labelSide = labelSides[node]
   if (!labelSide || !sizes || input.speech || input.layout.isCrossing?.(node)) return null
-  // Draw no label for a running member at the dial's centre. Its entry for itself says nothing, and space
-  // there is tight.
+  // Draw no label for a running member at the dial's centre. Its entry for itself is not informative, and
+  // space there is tight.
   if (layoutName === 'age' && node === cluster.metric.centre && cluster.state(node) === 'running') return null
   const isNote = level === 'number' ? input.formats.failed.includes(node) : !showsOwnList(input, node)
   const size = isNote ? noteSize(sizes, node) : sizes.sizeOf(node)
@@ -77,8 +77,8 @@ function shapesInBox(input: SceneInput, tables: TableInput | null, node: number,
 const TAIL_SIZE = 7
 
 /**
- * Draws an empty card, with a tail that points at its node as in a speech bubble. Without one, the name of
- * the member on the card is taken for the name of the node.
+ * Draws an empty card with a tail that points at its node. Without the tail, users mistake the member's name
+ * on the card for the name of the node.
  */
 function cardShapes(input: SceneInput, node: number, box: Box, isFocus = false): Shape[] {
   const shapes: Shape[] = []
@@ -156,7 +156,8 @@ function labelShapes(input: SceneInput, node: number): Shape[] {
   if (level !== 'number') lines.push(cluster.note(node))
   else if (sizes?.card && !formats.failed.includes(node)) lines.push(stateWord(input, node))
   const ink = state === 'killed' ? 'alarmText' : 'ink'
-  // Among cards that all speak of it, the focus member's true state is the loudest mark.
+  // All cards are about the focus member, so its actual state gets a filled label, to be more prominent than
+  // the beliefs.
   const isTopic = level === 'card' && sizes?.card && node === cluster.focus
   return isTopic ? solidLabel(input, node, lines, ink) : drawLabel(input, node, lines, { ink, bold: true })
 }
@@ -169,7 +170,7 @@ function solidLabel(input: SceneInput, node: number, lines: readonly string[], f
   return textBox(texts, style).at(box)
 }
 
-/** Says briefly why a node is not running. */
+/** Returns a word or two for why a node is not running. */
 function stateWord({ cluster, t }: SceneInput, node: number): string {
   const state = cluster.state(node)
   if (state === 'paused') return t.legend.states.frozen
@@ -177,7 +178,10 @@ function stateWord({ cluster, t }: SceneInput, node: number): string {
   return t.ends[exitReasonKey(cluster.lists?.frame.reason[node] as number)]
 }
 
-/** Draws the observer's entry for a node. A second line, if there is room, has its value or how it errs. */
+/**
+ * Draws the observer's entry for a node. If a second line fits, it shows the entry's value, or the node's
+ * actual state if the belief is wrong.
+ */
 function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: number, size: Size): void {
   const { cluster, muted, t } = input
   const observer = input.observer as number

@@ -41,7 +41,10 @@ export function lossMark(at: Point, size: number, opacity = 1): Shape {
   return { shape: 'cross', x: at.x, y: at.y, size: 0.65 * size, ink: 'alarm', width: 0.28 * size, opacity }
 }
 
-/** Whether a message has reached a node that is down. Outside a step, the node's own sign says that it is lost. */
+/**
+ * Whether a message has reached a node that is down, and so needs no cross: the node's own symbol shows the
+ * loss. Always false during a step.
+ */
 export function endsAtStoppedNode(
   { cluster }: SceneInput,
   { to, progress }: Pick<Call, 'to' | 'progress'>,
@@ -79,7 +82,10 @@ export function callShapes(
   ]
 }
 
-/** Says beside one of the crosses what they mean, while the picture is at rest. It keeps clear of the boxes in `taken`. */
+/**
+ * Labels one of the crosses as a lost message, while playback is paused. The label avoids the boxes in
+ * `taken`.
+ */
 export function lossLabel(input: SceneInput, taken: () => Obstacle[]): Shape[] {
   const { cluster, messages, calls, viewport, t } = input
   if (cluster.motion !== 'still') return []
@@ -106,7 +112,10 @@ export function lossLabel(input: SceneInput, taken: () => Obstacle[]): Shape[] {
   return clear ? [...tag.at(clear), lossMark(clear.at, size)] : []
 }
 
-/** A seed retry is routine, and is expected to fail. */
+/**
+ * Restyles a call's shape as a seed retry: dotted, with a grey cross. Such retries are routine and expected
+ * to fail.
+ */
 function asSeedRetry(shape: Shape): Shape {
   if (shape.shape === 'curves') return { ...shape, dash: [shape.width, 3 * shape.width] }
   return shape.shape === 'cross' ? { ...shape, ink: 'soft' } : shape
@@ -165,7 +174,7 @@ export function messageShapes(input: SceneInput): Shape[] {
     ([ink, points]): Shape => ({ shape: 'strokes', points, ink, width, opacity: 0.45, dash: [] }),
   )
   const callWidth = input.layout.isHoneycomb ? 1.75 : 1.25
-  // The calls are faint where a followed update's tree or the bubbles have to stand out.
+  // Fade the calls while a followed update's arrows or bubbles are shown, so that those are easier to see.
   const hasBubbles = speech !== undefined && speech.own.length + speech.shared.length > 0
   const opacity = cluster.spread || hasBubbles ? 0.25 : clamp(2.6 / Math.sqrt(calls.length), 0.2, 0.72)
   const draw = (alike: readonly Call[]): Shape[] =>

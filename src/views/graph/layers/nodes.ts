@@ -1,7 +1,8 @@
 /**
- * Draws the nodes. A node's body shows its actual state and its shade, and where no entries are shown, its ring
- * shows what the others believe about it. Only on a crowd's dial or tree does the body show the node's own belief.
- * When the cluster is viewed as one observer, each body shows that observer's belief about it.
+ * Draws the nodes. A node's body shows its actual state and its shade. If no entries are shown, a ring around
+ * it shows what the others believe about it. In a large cluster's dial or tree, the body shows the node's own
+ * belief instead. When the cluster is viewed as one observer, each body shows that observer's belief about
+ * it.
  */
 
 import { lookOf } from '../../../model/belief-look.ts'
@@ -98,7 +99,7 @@ const dotsOf = perMoment((cluster) => {
   return { batches, others }
 })
 
-/** Spreads out the middle shades, in which most entries of a large mesh lie. */
+/** Returns the shade with more contrast in the middle of the range, where most entries of a large mesh lie. */
 function withContrast(shade: number): number {
   return 0.2 * shade + 0.8 * eased(shade, 0.3, 0.85)
 }
@@ -162,7 +163,7 @@ function addRunningNode(shapes: Shape[], input: SceneInput, node: number, r: num
   addName(shapes, input, node, stance?.kind === 'failed' ? 1 : tint)
 }
 
-/** Returns the node's own belief if its body shows it, as on a crowd's dial or tree. */
+/** Returns the node's own belief if its body shows that belief, and otherwise null. */
 function stanceOnBody(input: SceneInput, node: number): Stance | null {
   const stance = showsBeliefsOnBodies(input) ? stancesOf(input.cluster)[node] : null
   return stance && !input.muted.beliefs.has(stance.belief) ? stance : null
@@ -177,14 +178,20 @@ function shadedBody(at: Point, r: number, tint: number): Shape {
   return { ...disc(at, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint }
 }
 
-/** A black ring is read as a failure, so an accused member that is running has a green one, like its label. */
+/**
+ * Returns the focus member's outline. It is green if the member is running but accused, like its label,
+ * because black suggests a failure.
+ */
 function focusOutline({ cluster, layoutName }: SceneInput, at: Point, r: number): Shape {
   const width = Math.max(2.5, r / 4)
   const isAccused = layoutName !== 'age' && isFocusAccused(cluster)
   return disc(at, r + width / 3, null, isAccused ? 'okText' : 'ink', width)
 }
 
-/** Whether everyone speaks of the focus member. Tables speak of all members, unless one is accused. */
+/**
+ * Whether the focus member is outlined. It is if the picture is about that member: without tables, or with
+ * tables while it is accused.
+ */
 function hasFocusOutline({ cluster, level, observer }: SceneInput): boolean {
   if (!cluster.detectsFailures || cluster.spread || cluster.topicSides || observer !== null) return false
   return level !== 'table' || isFocusAccused(cluster)
@@ -203,7 +210,7 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void 
     offsetFrom(position, labelSide, -0.61 * radius, 1.22 * side * radius)
   const isUp = cluster.state(node) === 'running' || cluster.state(node) === 'paused'
   const side = cluster.size > MAX_LINKED || !isUp ? undefined : sidesShown(input)?.(node)
-  // On a dial with many nodes, there is no room for letters between them.
+  // On a dial with many nodes, letters do not fit between them.
   const isCramped = input.layoutName === 'age' && cluster.size > MAX_LETTERED_ON_DIAL
   const isLettered = radius >= NAMED_RADIUS && !isCramped
   // Nodes too small for a letter get a plain marker, and only on alternate sides, which is enough to tell
@@ -213,7 +220,7 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void 
   if (!hasRoundMark(input, node)) return
   const rounds = String(cluster.spread?.round(node))
   const r = Math.max(7, 0.42 * radius)
-  // Outside the ring, the mark covers neither a neighbour nor an arrow.
+  // Put the mark on the outer side of the node, where it covers neither a neighbour nor an arrow.
   const isInGrid = cluster.topology.shape === 'grid'
   const outwards = input.labelSides[node] ?? directionOf(centroid(input.positions), position)
   const at =
@@ -221,7 +228,7 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void 
   shapes.push(disc(at, r, 'paper', 'follow', 1.25), bodyLabel(at, rounds, 1.45 * r, 0))
 }
 
-/** A smaller body is too low for any name. */
+/** The smallest diameter, in pixels, that is tall enough for a name. */
 const MIN_NAMED_DIAMETER = 16.5
 
 /** Whether the cluster's longest name would be legible in a node's body. */

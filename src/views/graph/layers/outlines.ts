@@ -1,4 +1,7 @@
-/** Draws what singles a node out: the outline of a selected one, and a name tag where its body has no room for a name. */
+/**
+ * Draws what highlights individual nodes: selection outlines, and name tags for nodes too small to hold a
+ * name.
+ */
 import { greatest, min, range } from 'd3'
 import { groupsOf } from '../../../model/cards/stance.ts'
 import type { Cluster } from '../../../model/cluster.ts'
@@ -24,7 +27,10 @@ import { ringsShown } from './ring.ts'
 
 const TAG_SIZE = 13
 
-/** Returns the node that the path or the side panel's chart follows. In playback that changes too often to be marked. */
+/**
+ * Returns the node that the path or the side panel's chart is about. Returns null during playback, when that
+ * node changes too often to mark.
+ */
 export function ringedNode({ explained, charted, cluster, observer }: SceneInput): number | null {
   const node = explained ?? charted ?? null
   const isShown = cluster.motion === 'still' && !cluster.step && observer === null
@@ -36,11 +42,14 @@ export function ringShapes(input: SceneInput): Shape[] {
   return node === null ? [] : [disc(positionOf(input, node), radiusOf(input, node) + 1.5, null, 'live', 3)]
 }
 
-/** Outlines the observer and the selected nodes. A node wears one ring at most, so one with a ring of beliefs gets a square. */
+/**
+ * Outlines the observer and the selected nodes. A node that has a ring of beliefs gets a square outline, so
+ * that it never has two rings.
+ */
 export function outlineShapes(input: SceneInput): Shape[] {
   const { cluster, observer, selectedSubject } = input
   const shapes: Shape[] = []
-  // The root of a tree.
+  // Outline the node whose probe failed, which is the root of a suspicion's tree.
   const prober = input.news?.probe[0]?.from
   if (prober !== undefined)
     shapes.push(disc(positionOf(input, prober), radiusOf(input, prober) + 1, null, 'ink', 2))
@@ -61,7 +70,10 @@ export function outlineShapes(input: SceneInput): Shape[] {
   return shapes
 }
 
-/** Names the centre, the selected node, a few stopped ones and those on the path, unless something else does. */
+/**
+ * Returns name tags for the metric's centre, the selected node, a few stopped nodes and the nodes on the
+ * path. A node whose name is already shown gets none.
+ */
 export function nameTags(input: SceneInput): Shape[] {
   const { cluster, viewport, layoutName } = input
   const { centre } = cluster.metric
@@ -85,7 +97,7 @@ export function nameTags(input: SceneInput): Shape[] {
       viewport.textScale,
       isMain ? { ink } : { opacity: 0.7 },
     )
-    // In a honeycomb, a tag that hung any lower would seem to belong to the next row.
+    // In a honeycomb, keep the tag close to its node, or it would seem to belong to the next row.
     const reach = input.layout.isHoneycomb ? input.radius : OUTLINE_REACH * radiusOf(input, node) + 5
     const below = reach + tag.height / 2
     const wanted =
@@ -109,12 +121,16 @@ function unreachedNodes({ cluster, layoutName, news }: SceneInput): number[] {
   }
   if (!spread) return []
   const holders = order.filter(spread.has).length
-  // Once the count has fallen, a hollow node may have had the update and lost it.
+  // If the number of holders has fallen, a node may have had the update and lost it, so label none as
+  // unreached.
   if (holders === 0 || spread.progress().counts.some((count) => count > holders)) return []
   return order.filter((node) => observes(node) && !spread.has(node))
 }
 
-/** At rest, says at one of the nodes that have not heard why they are hollow. They are otherwise read as failed. */
+/**
+ * Labels one of the nodes that the update has not reached, while playback is paused. Without the label, users
+ * mistake hollow nodes for failed ones.
+ */
 export function unreachedTag(input: SceneInput, taken: () => readonly Box[]): Shape[] {
   const { cluster, viewport, level, layoutName, t } = input
   if (cluster.motion !== 'still' || cluster.step || level === 'table' || layoutName === 'age') return []
@@ -133,7 +149,10 @@ export function unreachedTag(input: SceneInput, taken: () => readonly Box[]): Sh
   return box ? tag.at(box) : []
 }
 
-/** More names, or more nodes around them, would clutter a picture that has no room for labels. */
+/**
+ * Stopped nodes get name tags only up to these counts of stopped nodes and of all nodes. More tags would
+ * clutter the picture.
+ */
 const MAX_NAMED = { stopped: 3, nodes: 64 }
 
 function fewStopped(cluster: Cluster): number[] {
@@ -142,7 +161,7 @@ function fewStopped(cluster: Cluster): number[] {
   return stopped.length > MAX_NAMED.stopped ? [] : stopped
 }
 
-/** Among bubbles, a node that has stopped has a label in place of its card. */
+/** Returns the stopped nodes that get a label with their actual state while bubbles replace the cards. */
 export function labelledStopped({ cluster, sizes }: SceneInput): number[] {
   return sizes && !isCrowd(cluster)
     ? cluster.order.filter((node) => !cluster.observes(node))

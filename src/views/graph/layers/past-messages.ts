@@ -1,6 +1,6 @@
 /**
- * Draws messages of the past: the numbered path that led one node to its belief, the branches of a tree, and the
- * messages that a partition has stopped.
+ * Draws past messages (the read model's `Hop`s): the numbered path that led one node to its belief, the edges
+ * of a suspicion's tree, and the messages that were lost at a partition.
  */
 import { cross, greatest, groups, least, min, range, sort } from 'd3'
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
@@ -40,7 +40,7 @@ export function inkOfHop({ content, isLost }: Hop): Ink {
   return isLost || content === 'probe' || content === 'any' ? 'ink' : UPDATE_INKS[content]
 }
 
-/** The line widths, relative to a followed update's. A tree has many arrows, and a path few. */
+/** The line widths, relative to those of a followed update. A path has few arrows, so they can be thicker. */
 const WIDTHS = { path: 2.2, other: 1.2 }
 
 interface HopArrow {
@@ -64,7 +64,7 @@ export function hopArrows(input: SceneInput): HopArrow[] {
     return { hop, route, style: { ...plain, ink: inkOfHop(hop), width, head } }
   }
   const arrows = news.deliveries.map(arrowOf)
-  // The crosses come last, because they make way for everything else.
+  // Route the lost messages last, so that their crosses can avoid all the other arrows.
   for (const hop of sort([...news.probe, ...news.lost, ...path], ({ isLost }) => isLost)) {
     const arrow = arrowOf(hop)
     arrows.push({ ...arrow, route: clearRoute(input, arrow.route, hop.isLost, arrows) })
@@ -72,13 +72,17 @@ export function hopArrows(input: SceneInput): HopArrow[] {
   return arrows
 }
 
-/** How far to bend a route, in node radii, and where to put its cross. A cross near its receiver shows whom it was for. */
+/** The bends to try for a route, in node radii. */
 const BENDS = [0, 1.6, -1.6, 3.2, -3.2]
+/** The fractions of a route to try for its cross. They are past the middle, so that the receiver is clear. */
 const CROSS_SHARES = [0.72, 0.64, 0.8, 0.56]
 /** The distance to keep from other arrows, in pixels. */
 const CLEARANCE = 15
 
-/** Bends a route that would lie on another arrow. A lost message's route ends where its cross is on no other. */
+/**
+ * Returns the route, bent if it would lie on another arrow. A lost message's route is cut short at the point
+ * that is furthest from other arrows and nodes.
+ */
 function clearRoute(input: SceneInput, route: Curve, isLost: boolean, others: readonly HopArrow[]): Curve {
   const [start, control, end] = route
   const isAlongside = others.some((other) => {
@@ -91,7 +95,7 @@ function clearRoute(input: SceneInput, route: Curve, isLost: boolean, others: re
   )
   if (!isLost) return routes[0] as Curve
   const stubs = cross(routes, CROSS_SHARES, (bent, share) => {
-    // A partition's wall decides where a message ends.
+    // A message that crosses a partition's wall ends at that wall.
     const atWall = routeFraction(input, bent, LOST_AT)
     return sliceOf(bent, 0, atWall === LOST_AT ? share : atWall)
   })
@@ -142,7 +146,10 @@ export function crossBoxes(input: SceneInput, arrows: readonly HopArrow[]): Box[
   return arrows.flatMap(({ hop, route }) => (hop.isLost ? squareAt(route[2], 0.7 * arrowSize(input)) : []))
 }
 
-/** Numbers a path if its sentences are in view. Otherwise it gets one label, as do a partition's lost messages. */
+/**
+ * Returns the arrows' labels. A path gets numbers if the side panel's numbered sentences are visible.
+ * Otherwise one arrow of the path, or one of a partition's lost messages, gets a text label.
+ */
 export function hopLabels(input: SceneInput, arrows: readonly HopArrow[], taken: readonly Box[]): Shape[] {
   const { positions, radius, cluster, path, hasSentences, t } = input
   if (cluster.motion !== 'still') return []
@@ -162,7 +169,7 @@ export function hopLabels(input: SceneInput, arrows: readonly HopArrow[], taken:
 }
 
 const NUMBER = { radius: 9, size: 12 }
-/** Where a number or a label may go along its arrow. */
+/** The fractions of an arrow to try for its number or label, in order of preference. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
 
 function numberShapes({ viewport }: SceneInput, arrows: readonly HopArrow[], taken: readonly Box[]): Shape[] {
@@ -171,7 +178,7 @@ function numberShapes({ viewport }: SceneInput, arrows: readonly HopArrow[], tak
   return arrows.flatMap((arrow): Shape[] => {
     const { hop, route, style } = arrow
     if (!('number' in hop) || hop.number === null) return []
-    // On a short arrow it would hide the shaft or the head.
+    // Put the number beside a short arrow, where it would otherwise hide the shaft or the head.
     const isShort = distance(route[0], route[2]) < 4 * reach + 2 * style.head
     const aside = reach + style.head / 2
     const boxes = cross(isShort ? [aside, -aside] : [0, aside, -aside], SHARES, (offset, share) =>
@@ -185,7 +192,7 @@ function numberShapes({ viewport }: SceneInput, arrows: readonly HopArrow[], tak
       (boxes[0] as Box)
     obstacles.push(box)
     const centre = centreOf(box)
-    // Amber is too pale for light letters.
+    // White text is not legible on amber, so a suspicion's number is dark, in an outlined disc.
     const isPale = style.ink === UPDATE_INKS.suspect
     const shapes: Shape[] = [
       disc(centre, reach, isPale ? 'paper' : style.ink, isPale ? style.ink : 'paper', isPale ? 2 : 1),
@@ -200,10 +207,13 @@ const LABEL_SIZE = 11.5
 const LABEL_STYLE = { opacity: 0.9, lineHeight: 14, padding: { x: 3, y: 0 } }
 const AROUND = range(8).map((eighths) => turned({ x: 1, y: 0 }, eighths / 8))
 
-/** How far from a path its label may move, in pixels, if the middle of no arrow has room. */
+/** The distances from a path, in pixels, to try for its label if no place on or beside an arrow is free. */
 const FURTHER_REACHES = [6, 18, 30]
 
-/** Writes a label at one of the arrows `alike`, where it covers no obstacle and the least of the other arrows. */
+/**
+ * Draws a label at one of the arrows in `alike`, where it covers no obstacle and as little of the other
+ * arrows as possible.
+ */
 function labelShapes(
   input: SceneInput,
   text: string,
@@ -239,7 +249,7 @@ function labelShapes(
     const further = cross(alike, SHARES, ({ route }, share) => around(pointOn(route, share), reach))
     free.push(...further.flat().filter(isFree))
   }
-  // This runs on every frame of a drag, so a place that hides nothing ends the search.
+  // Stop at the first place that hides nothing, because this runs on every frame of a drag.
   const box = free.find((place) => hiddenBy(place) === 0) ?? least(free, hiddenBy)
   return box ? tag.at(box) : []
 }

@@ -48,7 +48,7 @@ const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {
 })
 
 function ringOf(cluster: Cluster, observers: readonly number[], member: number): RingPart[] {
-  // Whether a belief is wrong depends only on the member's state, so any observer will do.
+  // Whether a belief is wrong depends only on the member's state, so any observer can be used for the check.
   const anyObserver = observers.find((observer) => observer !== member) ?? member
   const partOf = (belief: number, count: number): RingPart => ({
     belief,

@@ -1,4 +1,7 @@
-/** Lists the selected node's partial view in a corner, where the overlay has no room for a table beside each node. */
+/**
+ * Lists the selected node's partial view in a corner, if the overlay has no space for a table beside each
+ * node.
+ */
 import { cross, sort } from 'd3'
 import { type Box, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
@@ -34,7 +37,7 @@ export function selectedViewGroups(input: SceneInput, texts: () => readonly Box[
   })
   pen.text(lists.headings.value, WIDTH - PADDING, lineY(0), { ...right, ink: 'soft' })
   for (const [line, { member, value }] of sort(rows, (row) => Number(row.value)).entries()) {
-    // A node cannot know which members are down, so its own picture marks none.
+    // When viewing as one observer, mark no members as down, because that node cannot know which are.
     const isDown = observer === null && lists.frame.up[member] !== 1
     const ink = isDown ? 'alarmText' : 'ink'
     const name = isDown ? t.overlay.deadMember(member) : cluster.name(member)
@@ -44,7 +47,10 @@ export function selectedViewGroups(input: SceneInput, texts: () => readonly Box[
   return [{ kind: 'selected view', label: lists.title(selected), shapes }]
 }
 
-/** Returns a place at the bottom, or else halfway up a side, that covers no node or label. The tools are at the top. */
+/**
+ * Returns a box at the bottom, or else halfway up a side, that covers no node or label. The top is left to
+ * the tools.
+ */
 function freeCorner(
   { viewport: { plotArea }, positions, radius }: SceneInput,
   texts: readonly Box[],

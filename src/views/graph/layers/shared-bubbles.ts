@@ -1,6 +1,6 @@
 /**
- * Draws the bubble that several nodes share, on the edge of a shade behind them. It has no tail, which would make one of
- * them the speaker.
+ * Draws a bubble that several nodes share, at the edge of a tinted background behind them. It has no tail,
+ * because a tail would point at only one of them.
  */
 import { cross, groups, max, range, sort } from 'd3'
 import { paleLookOf } from '../../../model/belief-look.ts'
@@ -26,15 +26,18 @@ import { listBox } from '../layout/list-placement.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { tintAround } from '../tint.ts'
 
-/** In pixels, how far the shade reaches beyond a body, and how far its bubble reaches into it. */
+/**
+ * In pixels: how far the tint extends beyond a body (REACH), and how far the bubble overlaps the tint
+ * (OVERLAP).
+ */
 const REACH = 9
 const OVERLAP = 3
-/** The room for the sign in a key. */
+/** The width reserved for the symbol in a bubble that explains it. */
 const SIGN_INDENT = 22
-/** At scale 1, the width to which a bubble is wrapped if it has no room otherwise. */
+/** The width, in pixels at scale 1, to which a bubble is wrapped if it does not fit otherwise. */
 const NARROW_WIDTH = 160
 const GRID_STEP = 12
-/** The directions in which to look for room, from straight above a group to straight below it. */
+/** The directions to try for a bubble, from straight above its group to straight below it. */
 const WAYS = sort(range(-12, 12), Math.abs).map((step) => polar(1, (step * Math.PI) / 12))
 
 function reachOf({ radius }: SceneInput): number {
@@ -49,7 +52,7 @@ export function sharedTints(input: SceneInput): Shape[] {
     const { belief } = stances[0] as Stance
     if (stances.every((stance) => muted.beliefs.has(stance.belief))) return []
     const { fill } = paleLookOf(belief)
-    // A shade that crossed a wall would seem to join its sides.
+    // Tint each side of a wall separately, because one tint across the wall would seem to join the sides.
     const sideOf = (node: number) => (walls.length > 0 ? cluster.network.sides?.[node] : 0)
     return groups(
       stances.map(({ node }) => node),
@@ -76,7 +79,10 @@ export function sharedBubble(board: Board, stances: readonly Stance[]): Bubble {
   return { node: null, form: 'shared', box: shown, shapes: bubble.draw(shown) }
 }
 
-/** Where the nodes' own bubbles have only a sign, says once what each sign stands for. */
+/**
+ * Returns one bubble for each symbol in use, which explains that symbol. It is needed when the nodes' own
+ * bubbles have no text.
+ */
 export function signKey(board: Board, own: readonly Stance[]): Bubble[] {
   const { input, scale, positions } = board
   const everyone = input.cluster.order.filter(input.cluster.observes).map((node) => positions[node] as Point)
@@ -96,7 +102,7 @@ function claimOf({ cluster, t }: SceneInput, stances: readonly Stance[]): string
   return t.sentences.claims[commonClaimKind(cluster, stances)](subjectOf(cluster, stances, t))[0] as string
 }
 
-/** Returns the bubble in each shape that it may take, the best first. */
+/** Returns the variants of a bubble to try, best first: wide or narrow, and with or without the reason. */
 function bubblesFor(board: Board, stances: readonly Stance[], claim: string, indent?: number): Balloon[] {
   const { input, area, scale, isCompact } = board
   const { cluster, speech, t } = input
@@ -112,7 +118,10 @@ function bubblesFor(board: Board, stances: readonly Stance[], claim: string, ind
   ]
 }
 
-/** Finds room at the edge of a group, as near its top as possible. Failing that, it takes the free place nearest to its middle. */
+/**
+ * Places the first variant that fits at the edge of a group, as near the top as possible. If none fits,
+ * places the last variant at the free position nearest to the group's middle.
+ */
 function place(
   { input, bodies, taken, area }: Board,
   members: readonly Point[],

@@ -1,4 +1,7 @@
-/** Draws a followed update: who told whom, the calls that were wasted, and when each node got it. */
+/**
+ * Draws a followed update: the messages that delivered it, the calls that were wasted, and when each node got
+ * it.
+ */
 import { cross, range } from 'd3'
 import { isDown, isNewHolder, type Spread } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
@@ -21,7 +24,10 @@ import { TAKES_EFFECT } from '../transitions.ts'
 import { drawLabel, listBoxOf } from './lists.ts'
 
 interface SpreadLines {
-  /** Who told whom in the round being drawn, and before it. */
+  /**
+   * The [sender, receiver] pairs that delivered the update in the round being drawn (`latest`) and before it
+   * (`earlier`).
+   */
   readonly latest: readonly NodePair[]
   readonly earlier: readonly NodePair[]
   readonly wasted: readonly NodePair[]
@@ -30,8 +36,8 @@ interface SpreadLines {
 export function spreadLines({ cluster, layoutName }: SceneInput): SpreadLines {
   const { spread, size, step } = cluster
   if (!spread?.infectionEdges || layoutName === 'age') return { latest: [], earlier: [], wasted: [] }
-  // A node that restarted may have been told twice, or have lost the update. One that is down keeps its arrow, which
-  // explains the arrows that leave it.
+  // A node that restarted may have received the update twice, or have lost it. A node that is down keeps its
+  // incoming arrow, which explains its outgoing ones.
   const lastEdges = new Map(spread.infectionEdges.map((edge) => [edge[1], edge]))
   const edges = [...lastEdges.values()].filter(([, to]) => spread.has(to) || isDown(cluster, to))
   return {
@@ -68,7 +74,8 @@ export function spreadShapes(input: SceneInput): Shape[] {
   const growing = flown > 0 && flown < 1 ? delivery.map((route) => sliceOf(route, 0, flown)) : []
   return [
     { ...curved(highlighted, 'follow', 9 * width), opacity: cluster.step ? 0.18 : 0.35 },
-    // Wasted calls have no heads, so that the only arrow at a node is the one that told it.
+    // Wasted calls have no arrowheads, so that the only arrowhead at a node shows where it got the update
+    // from.
     { ...curved(routes(wasted), 'soft', width, [1.5 * width, 3.5 * width]), opacity: 0.55 },
     ...arrowsFor(earlier, { ...plain, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
     ...arrowsFor(latest, bold),
@@ -81,7 +88,10 @@ const LINE_TEXT = 11
 /** Where along a line its label may go, in order of preference. */
 const LABEL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
 
-/** Labels one wasted call and one reply, where that covers nothing. A small window has no legend to explain them. */
+/**
+ * Labels one wasted call and one reply, if there is a free place. A small window has no legend to explain
+ * those lines.
+ */
 function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => Curve[]): Shape[] {
   const { cluster, positions, radius, viewport, t } = input
   const { latest, earlier, wasted } = spreadLines(input)
@@ -135,14 +145,17 @@ function labelParts({ cluster, t }: SceneInput, spread: Spread, node: number): r
   return round === null ? [labels.has] : labels.after(round)
 }
 
-/** Says when a node got the update; null if it lacks it. */
+/** Returns the label with the time at which a node got the update, or null if the node needs none. */
 export function spreadLabel(input: SceneInput, spread: Spread, node: number): Title | null {
   const text = labelParts(input, spread, node).join(' ')
   const bold = isNewHolder(spread, node)
   return text === '' ? null : { text, ink: bold ? 'follow' : 'ink', bold }
 }
 
-/** Draws a node's label in the place of its list. Null if the node keeps its table, or its note. */
+/**
+ * Draws the update's label in the place of a node's list. Returns null if the node shows its usual list or
+ * note instead.
+ */
 export function spreadLabelShapes(input: SceneInput, node: number): Shape[] | null {
   const { cluster, level, observer, scale, t } = input
   const { spread, lists } = cluster
@@ -159,13 +172,16 @@ export function spreadLabelShapes(input: SceneInput, node: number): Shape[] | nu
   return drawLabel(input, node, texts, label)
 }
 
-/** Whether a node shows its number of rounds as a small mark, because it has no room for a label. */
+/**
+ * Whether a node shows the number of rounds that the update took as a small mark, because a label does not
+ * fit.
+ */
 export function hasRoundMark(
   { cluster, labelSides, radius, layoutName, layout, level }: SceneInput,
   node: number,
 ): boolean {
   if (!cluster.spread?.round(node) || layoutName === 'age') return false
-  // Among dots, a partition's letters need the room.
+  // Dots have no space for both this mark and a partition's letter.
   if (level === 'dot' && cluster.network.sides) return false
   // Inside a grid, a label would cover an arrow.
   if (cluster.size > MAX_FULLY_LINKED || cluster.topology.shape === 'grid')

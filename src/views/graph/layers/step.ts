@@ -76,7 +76,7 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
   }
 }
 
-/** A dashed arrow is a message that has been sent, and may yet be lost. */
+/** Makes an arrow dashed, to show a message that has been sent but has not arrived yet. */
 function dashed(shape: Shape): Shape {
   return shape.shape === 'curves' ? { ...shape, dash: [7, 5] } : shape
 }
@@ -121,10 +121,10 @@ function labelScale({ viewport }: SceneInput): number {
   return Math.max(1, viewport.textScale)
 }
 
-/** A solid label would be a verdict. */
+/** A call's label is outlined and not filled, because a filled label is the style of a verdict. */
 const CALL_LABEL = { fill: 'panel', ink: 'ink', radius: 12, padding: { x: 6, y: 1 } } as const
 
-/** Labels calls. Each label keeps clear of the boxes in `texts`, and adds its own. */
+/** Returns the calls' labels. Each avoids the boxes in `texts`, and its own box is appended to that array. */
 function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Box[]): PlacedLabel[] {
   const scale = labelScale(input)
   const labels = calls.flatMap(({ from, to, progress, label, shortLabel }) => {
@@ -135,7 +135,7 @@ function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Bo
     const at = pointOn(route, routeFraction(input, route, progress) / 2)
     return [{ tag, at, involved: [from, to], length: distance(route[0], route[2]) }]
   })
-  // The messages of one step have the same purpose, so if room is short, only the longest arrow is labelled.
+  // The messages of one step have the same purpose, so if space is short, only the longest arrow is labelled.
   const labelsAll = labels.length <= MAX_LABELS && labels.every(({ tag, length }) => length > 1.6 * tag.width)
   const shown = labelsAll ? labels : sort(labels, ({ length }) => -length).slice(0, 1)
   return shown.map(({ tag, at, involved }) => {
@@ -149,8 +149,8 @@ function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Bo
 const MAX_TIMER_DISTANCE = 3
 
 /**
- * Draws a labelled bar beside each node that times out, unless its list already shows a bar for that
- * timeout. A bar that has no room beside its node is left out, except the first.
+ * Draws a labelled bar beside each node that times out, unless its list already shows a bar for that timeout.
+ * A bar that does not fit beside its node is omitted, except the first.
  */
 function timerLabels(
   input: SceneInput,
@@ -164,7 +164,8 @@ function timerLabels(
     (level === 'table' || member === cluster.focus) && (lists?.left(observer, member) ?? null) !== null
   const firstOfNode = groups(timeouts, ({ observer }) => observer).map(([, [first]]) => first as Timeout)
   const unshown = firstOfNode.filter((timeout) => !hasBar(timeout))
-  // Among bubbles, one bar for a whole crowd would seem to be a single node's.
+  // While bubbles are shown, draw no bar if many nodes time out. A single bar would suggest that only one
+  // node did.
   if (unshown.length === 0 || (unshown.length > MAX_LABELS && input.speech)) return []
   const scale = labelScale(input)
   const placed: PlacedLabel[] = []

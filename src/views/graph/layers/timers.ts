@@ -1,4 +1,7 @@
-/** Draws each node's running timer as a bar at its foot. Nodes may share a bubble, but each decides by itself. */
+/**
+ * Draws each node's running timer as a bar below its body. Nodes that share a bubble still have separate
+ * timers.
+ */
 import { stancesOf } from '../../../model/cards/stance.ts'
 import { type Box, boxAround, clamp } from '../../../ui/draw/geometry.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
@@ -7,13 +10,13 @@ import { textTag } from '../../../ui/draw/text-box.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { timeLeftInk } from '../tables/table.ts'
 
-/** In node radii. */
+/** The bar's dimensions and its offset below the node's centre, in node radii. */
 const BAR = { halfWidth: 0.95, below: 1.02, height: 0.3 }
 
-/** A timer that looked empty would seem to have run out. */
+/** The minimum filled fraction of a bar, so that a running timer does not look expired. */
 const MIN_SHARE = 0.08
 
-/** The bars are batched by colour, because a crowd has hundreds. */
+/** Returns the bars, batched by colour because a large cluster has hundreds. */
 export function timerShapes(input: SceneInput, nodes = input.cluster.order): Strokes[] {
   const { cluster, speech, radius, muted, viewport } = input
   if (!speech || !cluster.isFocusInTrouble) return []
@@ -35,7 +38,10 @@ export function timerShapes(input: SceneInput, nodes = input.cluster.order): Str
   return [...bars].map(([ink, points]) => ({ shape: 'strokes', points, ink, width, opacity: 1, dash: [] }))
 }
 
-/** At rest, says under one of the bars what they are. The lowest nodes have no arrows below them. */
+/**
+ * Labels one bar as a timer, while playback is paused. It prefers the lowest nodes, which have no arrows
+ * below them.
+ */
 export function timerTag(input: SceneInput, taken: () => readonly Box[]): Shape[] {
   const { cluster, positions, radius, viewport, t } = input
   if (cluster.motion !== 'still' || cluster.step || !input.speech) return []

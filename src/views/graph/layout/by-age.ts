@@ -33,7 +33,10 @@ export function dialAngle(rank: number, count: number): number {
   return gap / 2 + ((2 * Math.PI - gap) * (rank + 0.5)) / count
 }
 
-/** Returns the nodes in their order around the centre. In a large cluster each side of a partition has a sector. */
+/**
+ * Returns the nodes in their order around the centre. In a large cluster, they are grouped by side of the
+ * partition.
+ */
 export const dialOrder = perMoment(({ order, size, metric, network: { sides } }): readonly number[] => {
   const around = order.filter((node) => node !== metric.centre)
   if (sides === null || size <= MAX_LINKED) return around

@@ -44,7 +44,10 @@ const MAX_TICKS = 600
  */
 const ANCHOR_SHARE_IN_DRAG = 0.2
 
-/** The layout outlives a rerun, so no closure here may use `first`: it would keep the old run's trace in memory. */
+/**
+ * Creates the layout. It is reused after a rerun, so no closure here may capture `first`, which would keep
+ * the old run's trace in memory.
+ */
 export function createLinkLayout(first: Cluster): Layout {
   const homes: readonly Point[] = homesOf(first)
   const isRound = first.topology.shape === 'mesh' || first.topology.shape === 'ring'
@@ -77,7 +80,8 @@ export function createLinkLayout(first: Cluster): Layout {
     homes,
     links: [],
     spacing: 1,
-    // Turning a ring gains no room, except a small even one, whose tables then fit above and below it.
+    // Transposing a ring gains no space, except for a small ring with an even count, whose tables then fit
+    // above and below it.
     transposes: !isRound || isRotatedRing(first.size),
     isHoneycomb: isHoneycomb(first),
     isRing,

@@ -1,6 +1,7 @@
 /**
- * The layout of a tree of who told whom, for a followed update or a suspicion. A spring joins each node to the one that
- * told it, so the graph grows into that tree. Nodes that have not heard yet wait on a circle around it.
+ * The layout of the tree along which a followed update or a suspicion has spread. A spring joins each node to
+ * the node that it got the update from. Nodes that do not have the update yet are placed on a circle around
+ * the tree.
  */
 import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY } from 'd3'
 import { type Cluster, newsOf } from '../../../model/cluster.ts'
@@ -10,9 +11,12 @@ import { polar, ringAngle } from './homes.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
 import { BOTH_ALIVE, type Link, MAX_FULLY_LINKED } from './links.ts'
 
+/** The rest length of an edge, in layout units. The edge to the suspected member uses PROBE_LENGTH. */
 const EDGE_LENGTH = 1.15
 const PROBE_LENGTH = 3.2
+/** The collision radius of the suspected member, in layout units. */
 const SUSPECTED_RADIUS = 1.4
+/** The ratio of width to height for a suspicion's tree. */
 const SUSPICION_FLATNESS = 1.6
 /**
  * The fraction of its parent's remaining angle that each new child gets. Earlier children get more, because
@@ -33,8 +37,9 @@ interface Tree {
 }
 
 /**
- * A suspicion's root is the node whose probe failed, with the member beside it. A node that has told others without being
- * told itself hangs from the member, about which it found out.
+ * Returns the tree's root and edges. For a suspicion, the root is the node whose probe failed, and the
+ * suspected member is its child. A node that sent the suspicion without receiving it found out by itself, so
+ * it becomes a child of the member.
  */
 function treeOf(cluster: Cluster): Tree {
   const { spread, focus } = cluster
@@ -55,7 +60,8 @@ function treeOf(cluster: Cluster): Tree {
   attach(origin, focus)
   attachReceivers(origin)
   for (const { from } of deliveries) if (!deliveries.some(({ to }) => to === from)) attach(focus, from)
-  // What is left are circles: nodes that have told each other, one of the suspicion and one of the verdict.
+  // Any remaining senders form cycles: for example, one node sent another the suspicion and got the verdict
+  // back.
   for (const { from } of deliveries) attach(focus, from)
   return { origin, edges }
 }
@@ -64,7 +70,7 @@ export function createTreeLayout(first: Cluster): Layout {
   const { size } = first
   const suspected = first.spread ? null : first.focus
   const minRadius = 0.9 * Math.sqrt(size)
-  // A suspicion's tree is deeper than an update's, so it is flattened to the shape of the stage.
+  // A suspicion's tree is deeper than an update's, so it is squashed vertically to fit a wide stage.
   const flatness = suspected === null ? 1 : SUSPICION_FLATNESS
   const waitingAt = (node: number, radius: number): Point => {
     const { x, y } = polar(radius, ringAngle(node, size))
@@ -73,7 +79,7 @@ export function createTreeLayout(first: Cluster): Layout {
   const { bodies, simulation, reheat, advance, hold } = createForces(
     first.order.map((node) => waitingAt(node, minRadius)),
   )
-  // The suspected member has a label, and the probe that failed to reach it has a cross.
+  // The suspected member needs extra space for its label and for the cross on the failed probe.
   const isSuspected = ({ node }: Body): boolean => node === suspected
   simulation.force(
     'collide',
@@ -109,7 +115,8 @@ export function createTreeLayout(first: Cluster): Layout {
 
   return {
     positions: bodies,
-    // A large tree gives some of its arrows' length to the nodes, so that their names fit.
+    // Node size is derived from the spacing. Report more for a large tree, so that the names fit inside the
+    // nodes.
     spacing: size > MAX_FULLY_LINKED ? 1.25 : 1,
     transposes: flatness > 1,
     get links() {

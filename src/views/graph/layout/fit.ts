@@ -1,7 +1,7 @@
 /**
- * Fits a layout to the screen at the highest level of detail for which there is room. From most to least
- * detailed, a node's list is drawn as a table, a card with one entry, a short label, or not at all (the node is a
- * dot). Lists face outwards and never overlap.
+ * Fits a layout to the screen at the highest level of detail that has enough space. From most to least
+ * detailed, a node's list is drawn as a table, a card with one entry, a short label, or not at all (the node
+ * is a dot). Lists face outwards and never overlap.
  */
 import { type Box, distance, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import type { CardFormat } from '../tables/sentence-card.ts'
@@ -17,14 +17,14 @@ export interface ListSizes {
   readonly level: Exclude<DetailLevel, 'dot'>
   /** The table's format, if the level is `table`. */
   readonly table?: TableFormat
-  /** The card's format, if the focus member's entry is put in words. */
+  /** The card's format, if the focus member's entry is shown as a sentence. */
   readonly card?: CardFormat
   sizeOf(node: number): Size
   /** The distance from a node's centre to its list and its selection outline, in node radii. */
   readonly reach: number
   /** The largest radius of a node, in pixels. */
   readonly maxRadius: number
-  /** The smallest distance between neighbouring nodes, in pixels, which leaves room for the messages. */
+  /** The smallest distance between neighbouring nodes, in pixels, which leaves space for the messages. */
   readonly minSpacing: number
   /** The smallest scale at which the list is legible. */
   readonly minScale: number
@@ -40,7 +40,7 @@ export interface Geometry {
   readonly radius: number
   /** Each node's position, in pixels. */
   readonly positions: readonly Point[]
-  /** For each node, the unit vector towards its list; null if the list has no room. */
+  /** For each node, the unit vector towards its list; null if the list is omitted for lack of space. */
   readonly labelSides: readonly (Point | null)[]
   readonly projection: Projection
   /** The distance between two neighbours, in pixels. */
@@ -48,7 +48,7 @@ export interface Geometry {
 }
 
 const MAX_DOT_RADIUS = 14
-/** Larger bodies would leave arrows and bubbles no room between them. */
+/** A honeycomb's nodes are smaller, to leave space for arrows and bubbles between them. */
 const MAX_HONEYCOMB_RADIUS = 11
 /** The smallest node radius, in pixels, at which a name inside the node is legible. */
 export const NAMED_RADIUS = 10
@@ -58,7 +58,7 @@ const MAX_FULL_SIZE_NODES = 128
 const SMALL_RADIUS_PER_SPACING = 0.22
 /** The scales to try for the lists, largest first. */
 const SCALES = [1, 0.9, 0.8]
-/** In a presentation, compact tables and cards also grow where there is room. */
+/** The extra scales to try in a presentation, where compact tables and cards may be enlarged. */
 const PRESENTED_GROWTH = [1.3, 1.15]
 /**
  * Up to this many nodes, each list gets its own direction from its node. With more, lists would keep changing
@@ -74,11 +74,17 @@ const NAME_SIZE: Size = { width: 30, height: 15 }
  * clusters.
  */
 const MAX_WITH_CLEAR_LINKS = 8
-/** Tables go beside their nodes only if the room is this many tables wide. */
+/** Tables go beside their nodes only if the plot area is more than this many tables wide. */
 const MIN_LISTS_ACROSS = 3.6
-/** In a narrower room, sentences on both sides would squeeze the ring between them. */
+/**
+ * Full cards need a plot area this many cards wide. In a narrower one, they would leave too little for the
+ * ring.
+ */
 const MIN_CARDS_ACROSS = 4
-/** This share of the spacing is enough while nodes are displaced, so that lists do not vanish at a detection. */
+/**
+ * The factor on the minimum spacing while nodes are away from their homes, so that a detection does not
+ * remove the lists.
+ */
 const DISPLACED_SPACING_FACTOR = 0.7
 
 export interface FitOptions {
@@ -86,20 +92,23 @@ export interface FitOptions {
   readonly lists: readonly ListSizes[]
   /** Set if the nodes have no lists until the user zooms in. */
   readonly needsZoom?: boolean
-  /** The nodes in the order in which their lists are placed. Earlier ones get the first choice of room. */
+  /**
+   * The nodes in the order in which their lists are placed. Earlier ones are more likely to get their
+   * preferred side.
+   */
   readonly priority: readonly number[]
-  /** Whether to omit a list that has no room, instead of lowering the level of detail for all nodes. */
+  /** Whether to omit a list that does not fit, instead of lowering the level of detail for all nodes. */
   readonly omits: boolean
   /**
-   * The nodes that are down and that the others consider failed. They need room only for a note, and not for
-   * a list.
+   * The nodes that are down and that the others consider failed. Each needs space only for a note, not for a
+   * list.
    */
   readonly failed: readonly number[]
 }
 
-/** The size of the note that takes the place of a list, at scale 1. */
+/** Returns the size, at scale 1, of the note that replaces a node's list. */
 export function noteSize({ level, card, sizeOf }: ListSizes, node: number): Size {
-  // Between short cards, a node that leaves has room only for its name.
+  // At the level of short cards, a failed node's note is only its name.
   if (level === 'number') return card ? NAME_SIZE : sizeOf(node)
   return { width: Math.min(sizeOf(node).width, NOTE_SIZE.width), height: NOTE_SIZE.height }
 }
@@ -117,17 +126,21 @@ export function centreRadius(radius: number, { plotArea, textScale }: Viewport):
   )
 }
 
+/** Whether each list gets its own direction from its node. Otherwise all lists prefer to go below. */
 function placesOneByOne({ positions, isRing, isHoneycomb }: Layout): boolean {
   return !isHoneycomb && positions.length <= (isRing ? MAX_PLACED_ON_RING : MAX_PLACED)
 }
 
 /**
- * Below this zoom factor the level of detail does not increase, so that a slight turn of the wheel only
- * enlarges.
+ * Below this zoom factor, the lists get no more detail than without zoom, so that a slight turn of the wheel
+ * only enlarges. Dots may still get the least detailed list, unless `needsZoom` is set.
  */
 const MIN_DETAIL_ZOOM = 1.5
 
-/** With `fixed`, only the lists are fitted, and the picture keeps that scale and place. */
+/**
+ * Returns the geometry at the highest level of detail that fits. If `fixed` is given, that projection is kept
+ * and only the lists are fitted.
+ */
 export function fitLayout(
   layout: Layout,
   viewport: Viewport,
@@ -159,13 +172,13 @@ interface Fitting {
   readonly viewport: Viewport
   readonly options: FitOptions
   /**
-   * The projection to use as it is, as when zoomed in. Null lets the fit adjust the projection to make room for
-   * lists.
+   * The projection to use unchanged, as when zoomed in. If null, the fit may shrink the picture so that the
+   * lists fit.
    */
   readonly fixed: Projection | null
 }
 
-/** Tries each level at each scale, and returns the first that has room. */
+/** Tries each level at each scale, and returns the first that fits. */
 function mostDetailed(fitting: Fitting): Geometry {
   const { layout, viewport, options, fixed } = fitting
   const { textScale } = viewport
@@ -198,7 +211,7 @@ function mostDetailed(fitting: Fitting): Geometry {
     for (const scale of scalesOf(sizes)) {
       if (sizes === limit?.sizes && scale > limit.scale) continue
       if (scale < sizes.minScale && placesOneByOne(layout)) continue
-      // Lists only take room from the nodes, so skip the work if the nodes are too close even without them.
+      // Lists only reduce the spacing, so skip the work if the nodes are too close even without them.
       if (dots.spacing < DISPLACED_SPACING_FACTOR * scale * sizes.minSpacing) continue
       const geometry = withLists(fitting, plain, sizes, scale, false)
       if (geometry) return geometry
@@ -206,7 +219,8 @@ function mostDetailed(fitting: Fitting): Geometry {
   const isSpacious = layout.isHoneycomb
     ? dots.spacing >= 1.2 * textScale * numbers.sizeOf(0).width
     : dots.radius >= NAMED_RADIUS
-  // In a crowd, a node without a card would seem to have nothing to say, so the bubbles stay until cards fit between the rows.
+  // A large cluster keeps its bubbles until every card fits between the rows, because a node without a card
+  // would seem to have no belief.
   const cards = geometryOf(layout, plain, numbers, smallText)
   const isReady =
     !options.needsZoom ||
@@ -224,12 +238,12 @@ function atHome(layout: Layout): Layout {
   return { ...layout, positions: layout.homes ?? layout.positions, outliers: new Set() }
 }
 
-/** A node further than this from its home, in layout units, counts as leaning out of the cluster. */
+/** A node further than this from its home, in layout units, counts as shifted. */
 const MIN_SHIFT = 0.04
 const MAX_SHIFTED = 2
 
 /**
- * Returns the nodes that have moved: the outliers, and the leaning nodes if there are at most MAX_SHIFTED.
+ * Returns the nodes that have moved: the outliers, and the shifted nodes if there are at most MAX_SHIFTED.
  * Their lists are placed last and may face any direction.
  */
 function displacedNodes({ positions, homes = positions, outliers = new Set() }: Layout): ReadonlySet<number> {
@@ -258,7 +272,7 @@ function geometryOf(
 
 /**
  * Places the lists at one level and scale. Returns null if they do not all fit and `mayOmit` is false.
- * `plain` is the projection that reserves no room for lists.
+ * `plain` is the projection that reserves no space for lists.
  */
 function withLists(
   fitting: Fitting,
@@ -318,8 +332,8 @@ function withLists(
   const extentOf = (node: number): Box => extents[node] as Box
   const projectionWith = (movedExtentOf: (node: number) => Box): Projection =>
     projectionFor(layout, viewport, body, extentOf, movedExtentOf)
-  // First try to keep the picture's size, by letting a displaced node move into the room reserved for its
-  // list and turning the list aside. If that fails, shrink the picture.
+  // First try to keep the picture's size, by letting a displaced node move into the space reserved for its
+  // list and rotating the list around it. If that fails, shrink the picture.
   const geometry =
     (displaced.size > 0 &&
       withProjection(projectionWith((node) => (displaced.has(node) ? body : extentOf(node))))) ||
@@ -367,7 +381,7 @@ function plainMargin({ positions, spacing, dialRadius }: Layout, { plotArea, tex
 function preferredSide({ x, y }: Point, { table, level }: ListSizes, isWide: boolean): Point {
   let bias = 1
   if (table) bias = isWide ? 3 : 1 / 9
-  // A card that pointed straight outwards would lie above its node, and nearer to the next one.
+  // Bias cards sideways too. A card above its node could be closer to the next node than to its own.
   else if (level === 'card' && isWide) bias = 6
   const [dx, dy] = [x * bias, y]
   const length = Math.hypot(dx, dy)

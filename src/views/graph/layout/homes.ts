@@ -164,9 +164,12 @@ export function exitOf(
   return STEP_ASIDE
 }
 
-/** A node has visibly left a small ring after this share of its exit, so the ring gets the rest of that room. */
+/**
+ * On a small ring, space is reserved for only this fraction of an exit. That is enough to show that a node
+ * has left.
+ */
 const RING_EXIT_SHARE = 0.5
-/** Fewer nodes than this outline no ring, so one of them has to go all the way before it looks outside. */
+/** With fewer nodes than this, the ring is hard to see, so a node needs its full exit to look outside it. */
 const MIN_RING_NODES = 5
 
 /** Returns the position that each node must at least be able to reach if it alone has failed. */

@@ -1,4 +1,4 @@
-/** The shape of a large mesh: a disc of staggered rows. */
+/** The home positions of a large mesh, called a honeycomb: a disc of staggered rows. */
 import { cross, max, range, sort } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
@@ -7,9 +7,9 @@ import { MAX_FULLY_LINKED } from './links.ts'
 const ROW_PITCH = Math.sqrt(3) / 2
 /** The disc is this much wider than tall, because most stages are. */
 const ASPECT = 1.3
-/** How far beside the disc a failed node stands, in layout units. */
+/** The gap between the disc and a failed node, in layout units. */
 const EXIT_GAP = 1.15
-/** Failed nodes gather towards the middle row, away from the tools in the stage's corners. */
+/** The factor on a failed node's y coordinate. It moves the node away from the tools in the stage's corners. */
 const EXIT_HEIGHT = 0.87
 
 export function isHoneycomb({ topology, size }: Cluster): boolean {
@@ -28,7 +28,10 @@ export function honeycomb(count: number): Point[] {
   return nearest.sort((a, b) => a.x - b.x || a.y - b.y)
 }
 
-/** Returns the displacement that takes a node out sideways. Those that have `outliers` the same row line up there. */
+/**
+ * Returns the displacement that takes a node out sideways. `outliers` holds the homes of all nodes that are
+ * outside; those from the same row are lined up side by side.
+ */
 export function sideExit(home: Point, homes: readonly Point[], outliers: readonly Point[]): Point {
   const sideOf = ({ x }: Point): number => (x < 0 ? -1 : 1)
   const side = sideOf(home)

@@ -1,4 +1,9 @@
-/** The interface of the graph's layouts. A layout works in its own units, and `fit.ts` scales it to pixels. */
+/**
+ * The interface of the graph's layouts, and the d3 helpers that they share. A layout positions the nodes in
+ * abstract units: by their links (`by-links.ts`, or `by-overlay.ts` for peer sampling), as the tree of an
+ * update's spread (`by-tree.ts`), or on a dial (`by-age.ts`). `stage.ts` creates and updates the current
+ * layout, and `fit.ts` scales it to pixels.
+ */
 import { forceSimulation, type Simulation, type SimulationNodeDatum } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
@@ -27,12 +32,12 @@ export interface Layout {
   readonly homes?: readonly Point[]
   /** The nodes placed outside the cluster, because they are considered failed or have not started yet. */
   readonly outliers?: ReadonlySet<number>
-  /** Set if the homes lie on a ring, which leaves room for each node's list inside or outside it. */
+  /** Set if the homes lie on a ring, which has space for each node's list inside or outside it. */
   readonly isRing?: boolean
   /** Set if the homes lie in staggered rows. */
   readonly isHoneycomb?: boolean
   /**
-   * The position that each node must reach as an outlier. The fit reserves room there, so a failure needs no
+   * The position that each node must reach as an outlier. The fit reserves space there, so a failure needs no
    * rescaling.
    */
   readonly exits?: readonly Point[]
@@ -43,9 +48,9 @@ export interface Layout {
   readonly dialRadius?: number
   /** Whether x and y may be swapped, to suit a screen that is taller than it is wide. */
   readonly transposes: boolean
-  /** The direction in which a node has the most room for its list. It need not be a unit vector. */
+  /** Returns the direction in which a node has the most space for its list. It need not be a unit vector. */
   outward(node: number): Point
-  /** Updates the layout from the cluster's beliefs. Returns whether `positions` have changed. */
+  /** Updates the layout from the cluster's beliefs. Returns whether `positions` may change as a result. */
   update(cluster: Cluster): boolean
   /** Runs about one frame's worth of simulation on `positions`. Returns false if they had already settled. */
   advance?(): boolean

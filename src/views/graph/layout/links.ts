@@ -35,7 +35,10 @@ export function isGivenUp(state: LinkState): boolean {
   return state === 'broken' || state === 'removed'
 }
 
-/** Returns the state of an observer's entry for a member, ignoring its age; null if the observer has no opinion. */
+/**
+ * Returns the state of an observer's entry for a member, ignoring its age. Returns null if the observer is
+ * not running or does not know the member.
+ */
 export function linkStateOf(cluster: Cluster, observer: number, member: number): LinkState | null {
   if (!cluster.observes(observer)) return null
   const belief = cluster.detectsFailures ? cluster.belief(observer, member) : UNKNOWN

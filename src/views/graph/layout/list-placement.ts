@@ -43,14 +43,17 @@ export function listBox(
   return boxAround(moved(position, labelSide, far), size)
 }
 
-/** Returns the rotations to try, as fractions of a full turn, if a box has no room in its preferred direction. */
+/**
+ * Returns the rotations to try, as fractions of a full turn, if a box does not fit in its preferred
+ * direction.
+ */
 const anglesUpTo = (limit: number, step: number): number[] =>
   range(0, limit + step, step).flatMap((turns) => (turns === 0 ? 0 : [turns, -turns]))
 
 export const ANGLES = anglesUpTo(1 / 2, 1 / 16)
-/** A large list that faced inwards would cover the messages. */
+/** The rotations for large lists, which would cover the messages if they faced inwards. */
 export const OUTWARD_ANGLES = anglesUpTo(1 / 4, 1 / 16)
-/** A moving list would jump with coarser ones. */
+/** The rotations for lists whose nodes are moving. With larger steps, those lists would visibly jump. */
 export const FINE_ANGLES = anglesUpTo(1 / 2, 1 / 64)
 const LIST_GAP = 2
 const LINK_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
@@ -61,7 +64,10 @@ interface Placement {
   radiusOf(node: number): number
   /** The links that lists should avoid covering. */
   readonly links: readonly Link[]
-  /** The nodes in the order in which their lists are placed. Earlier ones get the first choice of room. */
+  /**
+   * The nodes in the order in which their lists are placed. Earlier ones are more likely to get their
+   * preferred side.
+   */
   readonly priority: readonly number[]
   sizeOf(node: number): Size
   /** The preferred direction of a node's list. */
@@ -71,7 +77,7 @@ interface Placement {
 }
 
 /**
- * Returns the direction from each node to its list. Returns null if a list has no room and `mayOmit` is
+ * Returns the direction from each node to its list. Returns null if a list does not fit and `mayOmit` is
  * false.
  */
 export function placeLists(

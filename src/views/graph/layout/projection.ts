@@ -23,9 +23,9 @@ export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
 
 export interface Viewport {
   readonly size: Size
-  /** The part of the stage that the picture may use. */
+  /** The part of the stage that the picture may use, in pixels. `plot-area.ts` measures it. */
   readonly plotArea: Box
-  /** The controls that float over the room. Nodes, lists and cards keep clear of them. */
+  /** The controls that float over the plot area. Nodes, lists and cards avoid them. */
   readonly tools?: readonly Box[]
   /** The size of the page's text relative to the default, where 1 is normal. */
   readonly textScale: number
@@ -37,7 +37,7 @@ export interface Projection {
   readonly isTransposed: boolean
   readonly scale: Point
   readonly offset: Point
-  /** Stops a node, given in pixels, at the edge of the room or of a tool. */
+  /** Clamps a node's position, in pixels, so that it is inside the plot area and not under a tool. */
   confine?(at: Point): Point
 }
 
@@ -47,7 +47,7 @@ export interface Projection {
  */
 const MAX_STRETCH = { along: 1.6, across: 1.15 }
 /**
- * Up to this many nodes, SQUEEZED_STRETCH applies instead. Their large tables leave little room for the ring
+ * Up to this many nodes, SQUEEZED_STRETCH applies instead. Their large tables leave little space for the ring
  * itself.
  */
 const MAX_SQUEEZED = 6
@@ -55,18 +55,18 @@ const SQUEEZED_STRETCH = { along: 1.9, across: 1.9 }
 /** The greatest distance between two neighbouring nodes, in pixels. */
 const MAX_SPACING = 380
 /**
- * The least height, in pixels, at which room is reserved for nodes to move out of the cluster. On a shorter
- * screen, the picture shrinks when a node moves out.
+ * The minimum height, in pixels, at which space is reserved for nodes to move out of the cluster. On a
+ * shorter screen, the picture shrinks when a node moves out.
  */
 const MIN_HEIGHT_WITH_EXITS = 220
-/** The same for a honeycomb, whose nodes leave sideways. */
+/** The minimum width for the same purpose in a honeycomb, whose nodes move out sideways. */
 const MIN_WIDTH_WITH_EXITS = 500
 const EDGE = 6
 
-/** Returns the room that a node needs, in pixels, as a box relative to its centre. */
+/** Returns the space that a node needs, in pixels, as a box relative to its centre. */
 type Extent = (node: number) => Box
 
-/** A point in layout units, already transposed, with the room that it needs. */
+/** A point in layout units, already transposed, with the space that it needs. */
 interface Item {
   readonly at: Point
   readonly extent: Box
@@ -79,9 +79,9 @@ const LENGTHS = { x: 'width', y: 'height' } as const
 const DIAL_ANGLES = range(24).map((step) => (step * Math.PI) / 12)
 
 /**
- * Returns the projection with the largest scale at which everything fits in the viewport's room, clear of its
- * tools: each node's extent at its home, and a bare `body` at each exit. If the nodes need more room than that,
- * the picture is shifted and shrunk just enough to include them.
+ * Returns the projection with the largest scale at which everything fits in the plot area without being under
+ * a tool. That includes each node's extent at its home, and a bare `body` at each exit. If the nodes' current
+ * positions need more space, the picture is shifted and shrunk just enough to include them.
  */
 export function projectionFor(
   layout: Layout,
@@ -103,7 +103,8 @@ export function projectionFor(
   const homeItems = [...itemsAt(fitted, extentOf), ...itemsAt(reserved, () => body)]
   const atHome = clearOfTools(homeItems, viewport, (items) => {
     const { scale, offset } = largestMapping(items, layout, viewport)
-    // A tool pushes the picture aside no further than it must, which leaves room for tools that appear later.
+    // Keep the picture as close to the centre as the tools allow, which leaves space for tools that appear
+    // later.
     const middle = centring(axisOf('x', homeItems, plotArea), scale.x)
     return {
       scale,
@@ -120,8 +121,8 @@ export function projectionFor(
 }
 
 /**
- * Returns the positions that the picture has to make room for. While some nodes stay at home, one that leaves
- * goes beyond its exit only as far as there is room, so that the others need not move.
+ * Returns the positions that must fit in the plot area. If some nodes are still at home, a moved node counts
+ * only as far as its exit, so that the others need not move. Beyond that, `confine` clamps it.
  */
 function neededPositions({
   positions,
@@ -150,7 +151,7 @@ function confined(at: Point, reach: number, { plotArea, tools = [] }: Viewport):
   return { x, y }
 }
 
-/** Whether a tool is in the left half of the room, or on the y axis in its top half. */
+/** Whether a tool is in the left half of the plot area (for the x axis) or in its top half (for the y axis). */
 function isAtStart(axis: AxisName, tool: Box, plotArea: Box): boolean {
   return centreOf(tool)[axis] < centreOf(plotArea)[axis]
 }
@@ -159,8 +160,8 @@ const TOOL_GAP = 2
 const MAX_REFITS = 6
 
 /**
- * Fits the items so that none is under a tool. The items that a tool would cover give way either vertically or
- * horizontally, whichever leaves the larger picture. The others may still use the room between the tools.
+ * Returns a mapping with no item under a tool. Items that a tool would cover are padded either vertically or
+ * horizontally, whichever gives the larger picture. Other items may still use the space between the tools.
  */
 function clearOfTools(
   items: readonly Item[],
@@ -190,7 +191,7 @@ function clearOfTools(
   return greatest([refitAlong('y'), refitAlong('x')], ({ scale }) => scale.x * scale.y) as Mapping
 }
 
-/** Lengthens an item's extent by as much as these tools reach into the room. */
+/** Returns the item with its extent lengthened by the distance that these tools extend into the plot area. */
 function padded({ at, extent }: Item, axis: AxisName, tools: readonly Box[], plotArea: Box): Item {
   const length = LENGTHS[axis]
   let [before, after] = [0, 0]

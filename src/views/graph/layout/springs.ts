@@ -114,8 +114,7 @@ export function springsOf(
 
 /**
  * Returns the states of the other nodes' entries for each member. Only the member's neighbours count, because
- * in a sparse topology distant nodes' entries are always old. A member with no neighbours is judged by all
- * nodes.
+ * in a sparse topology distant nodes' entries are always old. If a member has no neighbours, all nodes count.
  */
 function linkStatesByMember(cluster: Cluster, links: readonly Link[]): LinkState[][] {
   return neighboursIn(cluster, links).map((own, member) =>

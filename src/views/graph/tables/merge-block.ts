@@ -19,7 +19,7 @@ export interface MergeBlock {
   readonly copy: Box
   /** The box of the receiver's list; null if the message was lost or there are no rows to compare. */
   readonly list: Box | null
-  /** The point of the card that lies on the centre of the sender's table when the animation starts. */
+  /** The point of the card that is aligned with the centre of the sender's table when the animation starts. */
   readonly anchor: Point
   /**
    * `drawCopy` and `drawList` each draw relative to their own top left corner. `merged` is the progress, from
@@ -65,10 +65,10 @@ function mergeTimeline(tables: TableInput, merge: Merge, members: readonly numbe
 /** The most rows to compare when the graph is not showing tables. The side panel shows all of them. */
 const MAX_LINES = { wide: 7, narrow: 6 }
 const GAP = 3
-/** Below this width, the compact table is used, because a full one would leave no room for the two nodes. */
+/** Below this width, the compact table is used, because a full one would leave no space for the two nodes. */
 const NARROW_PX = 560
 
-/** Returns the members that a merge would list, and how many lines there is room for. */
+/** Returns the members that a merge would list, how many lines fit, and the table's format and scale. */
 function measureMerge(input: SceneInput, { merged: after, rows, changes, flight, isLost }: Merge) {
   const { sizes, viewport } = input
   const hasTable = sizes?.table !== undefined
@@ -85,7 +85,7 @@ function measureMerge(input: SceneInput, { merged: after, rows, changes, flight,
   return { concerned, isConcerned, lines, hasTable, isCompact, scale }
 }
 
-/** Whether no row of the step's merge is left out. */
+/** Whether every row of the step's merge is shown. */
 export function showsWholeMerge(input: SceneInput): boolean {
   const { merge } = input.cluster
   if (merge === null) return true
@@ -93,10 +93,10 @@ export function showsWholeMerge(input: SceneInput): boolean {
   return concerned.length <= lines
 }
 
-/** The ways in which a landing can take less room. */
+/** Options that make the block smaller. */
 interface CompactOptions {
   readonly omitsNames?: boolean
-  /** Set for a compact table at this share of the usual scale. */
+  /** If set, the table is compact and its scale is multiplied by this factor. */
   readonly compactScale?: number
 }
 
@@ -146,7 +146,7 @@ export function mergeBlockOf(
     drawCopy: (pen, merged) => card.draw(pen, (row) => outcomeOf(row, merged)),
     drawList(pen, merged) {
       drawCard(pen, format.size, true)
-      // A list that only this step shows may lie far from its node, so it says whose it is.
+      // If the nodes have no tables, this list may be drawn far from its node, so its heading names the node.
       drawTable(
         pen,
         { ...tablesAt(merged), note: hasTable ? '' : t.merge.at(flight.to) },

@@ -30,7 +30,10 @@ interface CardContent {
   /** A note below the lines; empty for none. */
   readonly note: string
   readonly ink: Ink
-  /** Set if the rows are named by the table beside the card. A heading such as UpdateMemberList then takes two lines. */
+  /**
+   * Omits the rows' names, because the table beside the card has them. A heading such as UpdateMemberList is
+   * then split into two lines.
+   */
   readonly omitsNames?: boolean
 }
 

@@ -1,4 +1,4 @@
-/** Draws the card that stands in for a node's table. Lengths are in pixels at scale 1. */
+/** Draws the card that replaces a node's table when tables do not fit. Lengths are in pixels at scale 1. */
 import type { Wording } from '../../../locales/en/sentences.ts'
 import { paleLookOf } from '../../../model/belief-look.ts'
 import { type CardSize, type Sentence, textFor } from '../../../model/cards/sentence.ts'
@@ -13,12 +13,15 @@ export interface CardFormat extends Size {
 }
 
 export const FULL_CARD: CardFormat = { width: 132, height: 36, textSize: 13 }
-/** Where no sentence fits, the same card has only a few words. */
+/** A smaller card with only a few words, used when the full sentence does not fit. */
 export const SHORT_CARD: CardFormat = { width: 66, height: 32, textSize: 11 }
 
 const BAR_HEIGHT = 3
 
-/** All cards in a picture are equally brief. A card that is drawn smaller cannot shrink its text as much. */
+/**
+ * Returns which length of wording to use, which is the same for all cards in a picture. A card below scale 1
+ * needs shorter wording, because its text has a minimum size.
+ */
 function sizeOf(card: CardFormat, pen: Pen): CardSize {
   if (card === SHORT_CARD) return 'short'
   return pen.scale < 1 ? 'shrunk' : 'full'
@@ -38,7 +41,8 @@ export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isS
   const y = 1.5 * lineHeight + (left === null ? BAR_HEIGHT / 2 : -0.5)
   const box = { x: 0, y: 0, width, height }
   if (sentence.isAccused) {
-    // The truth is the loudest mark.
+    // An accused member's own card shows its actual state, so it is filled to be more prominent than the
+    // beliefs.
     pen.rect(box, { fill: 'okText', radius: 4 })
     write(claim, claimHeight / 2 + 0.5, { ink: 'paper', bold: true })
     write(evidence, y, { ink: 'paper' })

@@ -28,7 +28,10 @@ export interface TableFormat extends Metrics {
   /** A compact table uses small text, and omits the old values of changed rows. */
   readonly isCompact: boolean
   readonly hasDetail: boolean
-  /** Set if a compact table shows an old value after all. Without a detail column, it takes the state's room. */
+  /**
+   * Makes a compact table show old values during a merge. Without a detail column, the change covers the
+   * state column.
+   */
   readonly isMerging?: true
   /** How many lines there are below the headings. */
   readonly lines: number
@@ -133,11 +136,11 @@ export interface TableInput {
   readonly changes: RowChanges
   /** The member whose row is emphasised; null for none. */
   readonly focus: number | null
-  /** Whether the states are beliefs about failures. A rumour's are its phases. */
+  /** Whether the states are beliefs about failures. For a rumour they are phases of its spread. */
   readonly showsFailureBeliefs: boolean
   readonly muted: Muted
   readonly t: Messages
-  /** A word or two for the free end of the heading row, such as "at n3". */
+  /** A word or two for the unused end of the heading row, such as "at n3". */
   readonly note?: string
   /** Whether a row holds the update that is being followed. */
   marks?(observer: number, member: number): boolean
@@ -151,7 +154,7 @@ function rowsOf(lists: MemberLists, observer: number): readonly number[] {
   return lists.wholeList(observer)?.members ?? lists.members
 }
 
-/** The members that an observer's table shows. */
+/** Returns the members that an observer's table shows. */
 function membersShown(
   { lists, changes, focus }: TableInput,
   observer: number,
@@ -176,7 +179,7 @@ export function drawCard(pen: Pen, size: Size, isSelected = false): void {
 }
 
 const NOTE_WIDTH = 38
-/** The room between a name and the column of values. */
+/** The gap between a name and the column of values. */
 const NAME_GAP = 9
 
 /** Draws the headings and rows of an observer's table. */
@@ -200,7 +203,8 @@ export function drawTable(
   } else if (isCompact) {
     const end = format.size.width - padding - (input.note ? NOTE_WIDTH : 0)
     const width = pen.measure(value, MIN_TEXT_PX)
-    // The heading stands above its values. One that is wider than they are may not reach over the names.
+    // Align the heading with its values. A wider heading extends to the right, so that it is not above the
+    // names.
     const start = Math.max(
       padding,
       Math.min(end - width, Math.max(valueRight - width, format.valueLeft - NAME_GAP)),
@@ -213,7 +217,7 @@ export function drawTable(
     })
     if (format.hasDetail)
       pen.text(detail ?? '', format.detailRight, y, { ...heading, size: MIN_TEXT_PX, maxWidth: DETAIL_WIDTH })
-    // A bar needs its heading, if only a short one. A word in that column explains itself.
+    // Only a column of bars gets a heading, shortened if necessary. A column of words needs none.
     const freeWidth = end + padding / 2 - (start + used + LABEL_GAP)
     const barHeading = [state, input.t.lists.timer].find(
       (text) => pen.measure(text, MIN_TEXT_PX) <= freeWidth,
@@ -222,7 +226,7 @@ export function drawTable(
       pen.text(barHeading, format.size.width - padding / 2, y, { ...heading, size: MIN_TEXT_PX })
   } else {
     const maxWidth = valueRight - format.valueLeft
-    // A long heading makes way for the note.
+    // Shift a long heading to the right, so that it does not overlap the note.
     const noteRight = input.note ? padding + pen.measure(input.note, SMALL_TEXT) + LABEL_GAP : 0
     const right = Math.max(valueRight, noteRight + Math.min(maxWidth, pen.measure(value, SMALL_TEXT)))
     pen.text(value, lists.table ? valueRight : right, y, { ...heading, maxWidth })
@@ -258,8 +262,8 @@ export function drawTable(
 }
 
 /**
- * Returns the highlight for a changed row. A changed state is also outlined, because it has no room for "old
- * → new".
+ * Returns the highlight for a changed row. A changed state is also outlined, because its column is too narrow
+ * for "old → new".
  */
 function changeStyle(old: MemberListRow, row: MemberListRow): Parameters<Pen['rect']>[1] {
   return { fill: 'changed', radius: 4, ...(old.state === row.state ? {} : { ink: 'ink' }) }
@@ -276,9 +280,9 @@ function labelBox({ size, rowHeight }: TableFormat, left: number, y: number): Bo
 }
 
 /**
- * Draws a suspicion or a verdict, which is never tinted as a change. If its label is too wide for the column, the cells
- * shift left, into the space that a changed row uses for its old value. A compact table has no such space, so there the
- * label of a wrong belief takes the value's place.
+ * Draws a row with a suspicion or a verdict, which is never highlighted as a change. If the label is too wide
+ * for its column, the cells shift left, into the space that a changed row uses for its old value. A compact
+ * table has no such space, so there the label of a wrong belief replaces the value.
  */
 function drawLabelledRow(
   pen: Pen,
@@ -321,7 +325,7 @@ function drawName(
   })
 }
 
-/** Draws a row up to its state. Returns whether a changed value has taken the state's room too. */
+/** Draws a row's name, value and detail. Returns whether a changed value also covers the state column. */
 function drawCells(
   pen: Pen,
   input: TableInput,
@@ -351,7 +355,7 @@ function drawCells(
   return false
 }
 
-/** Draws the state of a row that is neither a suspicion nor a verdict: its timer, or else its word. */
+/** Draws the state of a row that is neither a suspicion nor a verdict: its timer, or else the state's name. */
 function drawState(
   pen: Pen,
   input: TableInput,
@@ -373,7 +377,7 @@ function drawState(
     const track = { x: stateLeft, y: y - BAR_HEIGHT / 2, width: stateWidth, height: BAR_HEIGHT }
     drawTimeLeft(pen, track, row)
   } else {
-    // No heading explains this bar, so it gets its seconds.
+    // The column heading does not explain this bar, so label it with the seconds left.
     const label = entryLabel(input, observer, row, lists.summary(observer, row, false).timer)
     drawBeliefLabel(pen, box, label, SMALL_TEXT)
   }
