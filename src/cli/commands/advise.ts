@@ -149,7 +149,7 @@ async function loadConfig(path: string, systemId: string | undefined, context: C
 }
 
 function textOf(
-  { question: { system }, verdict, moreTrials, current, recommended }: Advice,
+  { question: { system }, conclusion, moreTrials, current, recommended }: Advice,
   answer: Answer,
   found: readonly FoundSetting[],
   name: string,
@@ -166,7 +166,7 @@ function textOf(
   ]
   // Without an alternative, the row of changes is empty.
   const table = alignColumns(rows).filter(Boolean)
-  const more = verdict === 'unclear' && moreTrials ? [`For more runs, add --trials ${moreTrials}.`] : []
+  const more = conclusion === 'unclear' && moreTrials ? [`For more runs, add --trials ${moreTrials}.`] : []
   const heading = found.length > 0 ? timeout.recognised(name, found.length) : `${name}: default settings.`
   const label = recommended === current ? timeout.unchanged : timeout.configuration
   return [
@@ -209,7 +209,7 @@ function reportOf(
   return {
     system: advice.question.system.id,
     recognised: found.map(({ setting, value, line }) => ({ key: setting.key, value, line })),
-    verdict: advice.verdict,
+    verdict: advice.conclusion,
     sentence,
     notes,
     configuration,

@@ -20,7 +20,7 @@ import {
 } from './plan.ts'
 import { changedSettings, defaultSettings, type Setting, type Settings } from './systems.ts'
 
-/** A mean and its 90 % confidence interval, which one run may not give. */
+/** A mean and its 90 % confidence interval. The interval is null if there is only one run. */
 export interface Estimate {
   readonly mean: number
   readonly interval: ConfidenceInterval | null
@@ -29,7 +29,7 @@ export interface Estimate {
 export interface CandidateResult extends Candidate {
   /** Each run's false positives, extrapolated to a day. */
   readonly dailyByRun: readonly number[]
-  /** What candidates are compared by: each trial's detection time in ms, and its flaps per day by cause. */
+  /** The values for the paired tests: each trial's detection time in ms, and its flaps per day by cause. */
   readonly byTrial: Readonly<Record<'detection' | 'paused' | 'steady', Runs>>
   /** The time until all nodes have detected a failure, in the runs in which they did. Null if there are none. */
   readonly detectionMs: Estimate | null
@@ -45,39 +45,41 @@ export interface CandidateResult extends Candidate {
   readonly steady: Estimate
   /** The simulated time in which `steady` was counted. */
   readonly watchedMs: number
-  /** Sent per node and second. */
+  /** The bytes sent per node and second. */
   readonly bytes: Estimate
-  /** Whether the timeout may be shorter than the pause. Runs without a flap may then have been lucky. */
+  /** Whether the timeout may be shorter than the pause. If so, a run without flaps does not show that it is safe. */
   readonly lacksMargin: boolean
 }
 
 /**
- * - `fewer`: the alternative has fewer false positives, by more than chance.
- * - `faster`: it detects failures sooner, and neither had a false positive.
- * - `unclear`: the difference may be chance, and more runs may tell.
- * - `no-false-positives`: the current settings had none, and nothing speaks for a change.
- * - `no-better`: they had false positives, and so had every alternative.
+ * What the runs show:
+ *
+ * - `fewer`: the alternative has significantly fewer false positives.
+ * - `faster`: the alternative detects failures sooner, and neither it nor the current settings had a false positive.
+ * - `unclear`: the difference may be random, and more runs may settle it.
+ * - `no-false-positives`: the current settings had no false positive, and there is no reason to change them.
+ * - `no-better`: the current settings had false positives, and no usable alternative had significantly fewer.
  */
 type Conclusion = 'fewer' | 'faster' | 'unclear' | 'no-false-positives' | 'no-better'
 
 export interface Advice {
   readonly question: TimeoutQuestion
-  readonly verdict: Conclusion
+  readonly conclusion: Conclusion
   readonly current: CandidateResult
-  /** The best of the other candidates; null until one has a run, or if it does the same as `current`. */
+  /** The best of the other candidates; null until one has a run, or if its results are equivalent to `current`'s. */
   readonly alternative: CandidateResult | null
   /** `alternative` or `current`. */
   readonly recommended: CandidateResult
   /** Every candidate that has a run. */
   readonly results: readonly CandidateResult[]
-  /** The settings that have had a run with another value than the current one. */
+  /** The settings for which another value than the current one has been tried. */
   readonly varied: readonly Setting[]
   /** The runs per setting to offer next; null at the limit. */
   readonly moreTrials: number | null
 }
 
 const MS_PER_DAY = 86_400_000
-/** Fewer runs are too few to say that nothing happens, or that nothing helps. */
+/** The runs per candidate needed to conclude that there are no false positives, or that no alternative helps. */
 const MIN_RUNS = 10
 
 /** Returns the advice from the results so far; null until the current settings have a run. */
@@ -87,15 +89,16 @@ export function advise(plan: SweepPlan, found: readonly BlockResult[], registry:
   const [current, ...others] = candidatesIn(plan, registry).map((one) => summarise(one, found, question))
   if (!current) return null
   const results = others.filter((one) => one !== null)
-  // The stored plans of earlier versions also try other systems, and reset unmeasured settings.
+  // Skip candidates that use another system or change an unmeasured setting. Plans stored by earlier versions have
+  // them.
   const alternatives = results.filter(
     ({ system, settings }) =>
       system === current.system &&
       !changedSettings(system, current.settings, settings).some(({ isUnmeasured }) => isUnmeasured),
   )
-  const { verdict, best } = decide(current, alternatives, defaultSettings(current.system, registry))
-  const recommended = best && (verdict === 'fewer' || verdict === 'faster') ? best : current
-  const alternative = best && (best === recommended || !doesTheSame(best, current)) ? best : null
+  const { conclusion, best } = decide(current, alternatives, defaultSettings(current.system, registry))
+  const recommended = best && (conclusion === 'fewer' || conclusion === 'faster') ? best : current
+  const alternative = best && (best === recommended || !hasEquivalentResults(best, current)) ? best : null
   const more = Math.min(CONDITION_RANGES.trials.maximum, Math.max(2 * MIN_RUNS, 3 * plan.trials))
   const moreTrials = more > plan.trials ? more : null
   const varied = current.system.settings.filter(({ param }) =>
@@ -105,7 +108,7 @@ export function advise(plan: SweepPlan, found: readonly BlockResult[], registry:
   )
   return {
     question,
-    verdict,
+    conclusion,
     current,
     alternative,
     recommended,
@@ -122,7 +125,7 @@ function decide(
   current: CandidateResult,
   alternatives: readonly CandidateResult[],
   defaults: Settings,
-): { readonly verdict: Conclusion; readonly best: CandidateResult | null } {
+): { readonly conclusion: Conclusion; readonly best: CandidateResult | null } {
   const ranked = [...alternatives].sort(
     (a, b) =>
       a.falsePositives.mean - b.falsePositives.mean ||
@@ -134,28 +137,31 @@ function decide(
     .filter(({ missedRuns }) => missedRuns <= current.missedRuns)
     .filter(({ detectionMs }) => detectionMs !== null)
   const bestOf = (some: readonly CandidateResult[]): CandidateResult | undefined =>
-    some.find((one) => !some.some((other) => resetsInVain(one, other, current.settings, defaults)))
+    some.find((one) => !some.some((other) => hasNeedlessResets(one, other, current.settings, defaults)))
   const best = bestOf(usable) ?? ranked[0] ?? null
   const better = bestOf(usable.filter((one) => hasFewerFalsePositives(one, current)))
-  if (better) return { verdict: 'fewer', best: better }
+  if (better) return { conclusion: 'fewer', best: better }
   const hasFewRuns = [current, ...ranked].some(({ dailyByRun }) => dailyByRun.length < MIN_RUNS)
   const isPromising = best !== null && best.falsePositives.mean < current.falsePositives.mean
-  if ((hasFewRuns || isPromising) && !(best && isToldApart(best, current)))
-    return { verdict: 'unclear', best }
-  if (current.falsePositives.mean > 0) return { verdict: 'no-better', best }
-  // Minutes of simulated time cannot justify a timeout below the one that the system's authors chose.
-  const isConservative = ({ settings }: CandidateResult): boolean =>
+  if ((hasFewRuns || isPromising) && !(best && differsSignificantly(best, current)))
+    return { conclusion: 'unclear', best }
+  if (current.falsePositives.mean > 0) return { conclusion: 'no-better', best }
+  // A few simulated minutes are too little evidence to recommend a timeout or a round below the system's default.
+  const isAtLeastDefault = ({ settings }: CandidateResult): boolean =>
     [current.system.timeoutParam ?? '', 'roundMs'].every(
       (name) => (settings[name] ?? 0) >= (defaults[name] ?? 0),
     )
-  const quiet = usable.filter((one) => isQuietAndFaster(one, current))
-  const faster = bestOf(quiet.filter(isConservative))
-  if (faster) return { verdict: 'faster', best: faster }
-  return { verdict: 'no-false-positives', best: quiet[0] ?? best }
+  const safeAndFaster = usable.filter((one) => isSafeAndFaster(one, current))
+  const faster = bestOf(safeAndFaster.filter(isAtLeastDefault))
+  if (faster) return { conclusion: 'faster', best: faster }
+  return { conclusion: 'no-false-positives', best: safeAndFaster[0] ?? best }
 }
 
-/** Whether a candidate differs from another only by resetting more of the user's settings, and gains nothing by it. */
-function resetsInVain(
+/**
+ * Whether `one` differs from `other` only by resetting some of the user's settings to their defaults, and has
+ * equivalent results. `other` is then preferred, because it changes less.
+ */
+function hasNeedlessResets(
   one: CandidateResult,
   other: CandidateResult,
   current: Settings,
@@ -164,14 +170,14 @@ function resetsInVain(
   const differences = changedSettings(one.system, other.settings, one.settings)
   const isReset = ({ param }: Setting): boolean =>
     one.settings[param] === defaults[param] && other.settings[param] === current[param]
-  return differences.length > 0 && differences.every(isReset) && doesTheSame(one, other)
+  return differences.length > 0 && differences.every(isReset) && hasEquivalentResults(one, other)
 }
 
-/** A smaller gain is not worth a change, however certain it is. */
+/** The smallest ratio of detection times that is worth a change of settings, however significant the difference. */
 const MIN_SPEED_UP = 1.1
 
-/** Whether two candidates are level in everything that the advice weighs. */
-function doesTheSame(one: CandidateResult, other: CandidateResult): boolean {
+/** Whether two candidates have the same rounded flap rate, missed runs and margin, and similar detection times. */
+function hasEquivalentResults(one: CandidateResult, other: CandidateResult): boolean {
   const times = [one, other].map(timeOf)
   return (
     roundRate(one.falsePositives.mean) === roundRate(other.falsePositives.mean) &&
@@ -181,8 +187,11 @@ function doesTheSame(one: CandidateResult, other: CandidateResult): boolean {
   )
 }
 
-/** Whether a candidate had no false positive, lacks no margin, and clearly detects a failure sooner than the other. */
-export function isQuietAndFaster(
+/**
+ * Whether a candidate detects a failure significantly sooner than the other, with no false positive, no missed
+ * failure and a timeout that outlasts the pause.
+ */
+export function isSafeAndFaster(
   candidate: CandidateResult,
   { detectionMs: other, byTrial }: CandidateResult,
 ): boolean {
@@ -197,21 +206,30 @@ export function roundRate(rate: number): number {
   return Number(rate.toPrecision(2))
 }
 
-/** Whether one candidate clearly has fewer false positives than the other, from either cause. */
-function isBelow(one: CandidateResult, other: CandidateResult): boolean {
+/** Whether `one` has significantly fewer flaps than `other` for at least one cause: `paused` or `steady`. */
+function isLowerForSomeCause(one: CandidateResult, other: CandidateResult): boolean {
   return (['paused', 'steady'] as const).some(
     (cause) => judgePairs(other.byTrial[cause], one.byTrial[cause]).kind === 'lower',
   )
 }
 
-function isToldApart(one: CandidateResult, other: CandidateResult): boolean {
-  return isBelow(one, other) || isBelow(other, one)
+function differsSignificantly(one: CandidateResult, other: CandidateResult): boolean {
+  return isLowerForSomeCause(one, other) || isLowerForSomeCause(other, one)
 }
 
+/**
+ * Whether `one` is significantly better for one cause, not significantly worse for the other, and has the lower
+ * total.
+ */
 function hasFewerFalsePositives(one: CandidateResult, other: CandidateResult): boolean {
-  return isBelow(one, other) && !isBelow(other, one) && one.falsePositives.mean < other.falsePositives.mean
+  return (
+    isLowerForSomeCause(one, other) &&
+    !isLowerForSomeCause(other, one) &&
+    one.falsePositives.mean < other.falsePositives.mean
+  )
 }
 
+/** Computes a candidate's result; null until it has a run with every outcome. */
 function summarise(
   candidate: Candidate,
   found: readonly BlockResult[],
@@ -270,7 +288,10 @@ export function fixedTimeoutMs({ protocol, scenario: { params, nodes } }: Candid
   return timeoutMs === undefined ? null : Number(timeoutMs)
 }
 
-/** Without a fixed timeout this is a cautious guess, which may choose between candidates but must not be stated. */
+/**
+ * Whether the candidate's timeout is at least as long as the pause. Without a fixed timeout this is a cautious guess:
+ * use it to choose between candidates, but do not show it as a fact.
+ */
 function outlasts(candidate: Candidate, pauseMs: number): boolean {
   const timeoutMs = fixedTimeoutMs(candidate)
   if (timeoutMs !== null) return timeoutMs >= pauseMs
@@ -280,14 +301,15 @@ function outlasts(candidate: Candidate, pauseMs: number): boolean {
   )
 }
 
-/** The results of earlier versions say only whether a pause caused any flap. */
+/** Returns the number of flaps that each run's pause caused. Results stored by earlier versions have only 0 or 1. */
 function flapsByPause(blocks: readonly BlockResult[]): number[] {
   return blocks.flatMap(({ values }) => values.pausedFlaps ?? values.pausedDeaths ?? []).map(Number)
 }
 
 /**
- * Returns the interval of the flaps per pause: the share of pauses that cause any, times the number that such a pause
- * causes. A candidate that had none takes that number from the others, or its upper bound would be too low.
+ * Returns the confidence interval of the flaps per pause: the share of pauses that cause any flap, times the flaps
+ * that such a pause causes. For a candidate without flaps, the second factor comes from all candidates, or the upper
+ * bound would be too low.
  */
 function intervalOfFlaps(flaps: readonly number[], ofAllCandidates: readonly number[]): ConfidenceInterval {
   const share = intervalOfShare(flaps)

@@ -5,7 +5,7 @@ import {
   type CandidateResult,
   type Estimate,
   fixedTimeoutMs,
-  isQuietAndFaster,
+  isSafeAndFaster,
   roundRate,
 } from '../../experiments/advisor/advice.ts'
 import { probeFillsInterval, simulatedTimes } from '../../experiments/advisor/plan.ts'
@@ -165,11 +165,11 @@ export function describeAdvice(
   config?: Config,
 ): Answer {
   const { timeout, format } = messages
-  const { question, verdict, current, alternative, recommended } = advice
+  const { question, conclusion, current, alternative, recommended } = advice
   const other = alternative ?? current
   const time = ({ detectionMs }: CandidateResult): string =>
     detectionMs ? format.roughly(detectionMs.mean) : timeout.notDetected
-  const measured = timeout.verdicts[verdict]({
+  const measured = timeout.verdicts[conclusion]({
     change: alternative && describeChange(alternative, advice, messages),
     runs: Math.min(current.dailyByRun.length, other.dailyByRun.length),
     rateBefore: format.number(roundRate(current.falsePositives.mean)),
@@ -181,7 +181,7 @@ export function describeAdvice(
   })
   const mayBeLuck =
     recommended.lacksMargin && fixedTimeoutMs(recommended) !== null && recommended.paused.mean === 0
-  const conclusion = mayBeLuck ? timeout.withoutMargin(measured, question.pauseMs) : measured
+  const sentence = mayBeLuck ? timeout.withoutMargin(measured, question.pauseMs) : measured
   const shown = alternative ? [current, alternative] : [current]
   const columns = shown.map((one) => ({
     heading:
@@ -196,7 +196,7 @@ export function describeAdvice(
       return ms === question[name] ? [] : [timeout.notes.rounded(heading ?? '', name, question[name], ms)]
     })
   })
-  const isBelowDefault = verdict === 'no-false-positives' && isQuietAndFaster(other, current)
+  const isBelowDefault = conclusion === 'no-false-positives' && isSafeAndFaster(other, current)
   const notes = [
     ...(probeFillsInterval(current.settings) ? [timeout.notes.noIndirectProbes] : []),
     timeout.notes.conditions(productName(question.system, config), question),
@@ -218,7 +218,7 @@ export function describeAdvice(
   // Without a text, as after a reload, the block is in Loki's own syntax.
   const mayMissChart = current.system.id === 'loki' && found === undefined && changed.length > 0
   return {
-    sentence: isAssumed ? timeout.assumingDefaults(conclusion) : conclusion,
+    sentence: isAssumed ? timeout.assumingDefaults(sentence) : sentence,
     labels: figureLabels(advice, messages),
     columns,
     notes,

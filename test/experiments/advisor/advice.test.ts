@@ -242,9 +242,9 @@ test('every flap of a pause counts, but a burst of them is no stronger evidence 
     }))
     return toBlockResult(plan, { cell, block: 0 }, outcomes)
   })
-  const { current, verdict } = advise(plan, found, registry)
+  const { current, conclusion } = advise(plan, found, registry)
   expect(current.paused.mean).toBeCloseTo(0.3 * 36)
-  expect(verdict).toBe('unclear')
+  expect(conclusion).toBe('unclear')
 })
 
 test('the fastest setting with the fewest false positives is recommended', () => {
@@ -292,7 +292,7 @@ test.each([
   ['cassandra', 20_000, { threshold: 11 }],
 ])('lucky runs do not give %s a timeout below a pause of %i ms', (id, pauseMs, settings) => {
   const answer = answerFor({ system: SYSTEMS.find((one) => one.id === id), pauseMs }, 10, LUCKY_RUNS)
-  expect(answer).toMatchObject({ verdict: 'fewer', recommended: { settings } })
+  expect(answer).toMatchObject({ conclusion: 'fewer', recommended: { settings } })
   expect(answer.sentence).not.toContain('margin')
 })
 
@@ -328,7 +328,7 @@ test('faster detection is no reason for a timeout below the pause', () => {
   // A multiplier of 9 gives 20.7 s.
   const answerAt = (pauseMs: number) => answerFor({ pauseMs, settings: { suspicionMult: 12 } }, 10, cells)
   expect(answerAt(20_000).recommended.settings.suspicionMult).toBe(9)
-  expect(answerAt(21_000)).toMatchObject({ verdict: 'no-false-positives', recommended: { cell: 0 } })
+  expect(answerAt(21_000)).toMatchObject({ conclusion: 'no-false-positives', recommended: { cell: 0 } })
   expect(answerAt(21_000).notes.join()).not.toContain('below the default')
 })
 
@@ -347,7 +347,7 @@ test.each([
   [10, 0, 'no-false-positives', 'Keep your current settings: they had no false positive in 10 runs.'],
   [10, 10, 'no-better', 'but no alternative did better.'],
   [5, 0, 'unclear', 'Keep your current settings for now: no alternative has done better so far.'],
-])('an alternative that also has, in %i runs, %i flaps is not named', (runs, fatal, verdict, sentence) => {
+])('an alternative that also has, in %i runs, %i flaps is not named', (runs, fatal, conclusion, sentence) => {
   const answerAt = (seconds: number) =>
     answerFor({ system: SYSTEMS.find(({ id }) => id === 'loki') }, runs, [
       [50, fatal],
@@ -355,7 +355,7 @@ test.each([
     ])
   for (const seconds of [50, 49.8, 51]) {
     const answer = answerAt(seconds)
-    expect(answer).toMatchObject({ verdict, alternative: null, columns: [{ heading: 'Current' }] })
+    expect(answer).toMatchObject({ conclusion, alternative: null, columns: [{ heading: 'Current' }] })
     expect(answer.sentence).toContain(sentence)
     expect(answer.results).toHaveLength(2)
   }
@@ -394,7 +394,7 @@ slowTest('Consul with a probe timeout of 1 s detects a failure among six nodes i
 test('a change is recommended exactly if enough pairs of runs favour it', () => {
   const runs = 8
   const plan = planOf({ nodes: 200 })
-  const verdicts = new Set<string>()
+  const conclusions = new Set<string>()
   for (const cause of ['pausedDeaths', 'falseDeaths'])
     for (let before = 0; before <= runs; before++)
       for (let after = 0; after <= runs; after++) {
@@ -409,11 +409,11 @@ test('a change is recommended exactly if enough pairs of runs favour it', () => 
         const advice = advise(plan, found, registry)
         if (advice === null) throw new Error('there is no advice')
         // The other pairs are equal, and it takes six on one side.
-        expect(advice.verdict === 'fewer').toBe(before - after >= 6)
-        expect(advice.verdict === 'unclear').toBe(Math.abs(before - after) < 6)
-        verdicts.add(advice.verdict)
+        expect(advice.conclusion === 'fewer').toBe(before - after >= 6)
+        expect(advice.conclusion === 'unclear').toBe(Math.abs(before - after) < 6)
+        conclusions.add(advice.conclusion)
       }
-  expect([...verdicts].sort()).toEqual(['fewer', 'no-better', 'no-false-positives', 'unclear'])
+  expect([...conclusions].sort()).toEqual(['fewer', 'no-better', 'no-false-positives', 'unclear'])
 })
 
 test('no rate is bounded by runs in which no setting had a flap', () => {
@@ -430,19 +430,19 @@ test('a difference that may be chance keeps the current settings and offers more
     [11, 5],
     [20, 0],
   ])
-  expect(answer).toMatchObject({ verdict: 'unclear', recommended: { cell: 0 }, moreTrials: 60 })
+  expect(answer).toMatchObject({ conclusion: 'unclear', recommended: { cell: 0 }, moreTrials: 60 })
   expect(answer.sentence).toContain('10 runs cannot tell their flap rate from that of suspicion_mult = 8')
   expect(
     answerFor({}, 10, [
       [11, 6],
       [20, 0],
-    ]).verdict,
+    ]).conclusion,
   ).toBe('fewer')
   expect(
     answerFor({}, 10, [
       [11, 10],
       [20, 10],
-    ]).verdict,
+    ]).conclusion,
   ).toBe('no-better')
 })
 
@@ -454,15 +454,15 @@ test('a faster timeout is recommended down to the default, but not below it', ()
     [22, 0],
   ] as const
   expect(answerFor({ pauseMs: 0, settings: { suspicionMult: 12 } }, 10, cells)).toMatchObject({
-    verdict: 'faster',
+    conclusion: 'faster',
     recommended: { settings: { suspicionMult: 9 } },
   })
   // More runs would not change this answer, so it does not ask for them.
   const kept = answerFor({ pauseMs: 0 }, 10, cells)
-  expect(kept).toMatchObject({ verdict: 'no-false-positives', recommended: { cell: 0 } })
+  expect(kept).toMatchObject({ conclusion: 'no-false-positives', recommended: { cell: 0 } })
   expect(kept.notes).toContain(withTimeoutText(en).timeout.notes.belowDefault('suspicion_mult = 3'))
   expect(kept.labels).not.toContain(withTimeoutText(en).timeout.figures.paused)
-  expect(answerFor({ pauseMs: 0 }, 10, cells.slice(0, 3)).verdict).toBe('no-false-positives')
+  expect(answerFor({ pauseMs: 0 }, 10, cells.slice(0, 3)).conclusion).toBe('no-false-positives')
 })
 
 test('a latency that ticks cannot express is stated', () => {
