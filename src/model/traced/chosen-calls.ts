@@ -1,4 +1,4 @@
-/** The partners that the user can choose or has chosen, and the sentences about them. */
+/** Supports choosing a node's gossip partner by hand: lists the possible partners, and describes the chosen calls. */
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
@@ -19,7 +19,7 @@ import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import type { Cluster } from '../cluster.ts'
 import { isSpreadingRumour } from '../presenters/rumour.ts'
 
-/** Returns the partners that the node could draw if its round began now. */
+/** Returns the partners that the node could pick at random if its round began now. */
 export function possiblePartners(run: Run, node: number): readonly number[] {
   const { frame, protocol, schedule } = run
   const { scenario } = schedule
@@ -44,7 +44,7 @@ export function possiblePartners(run: Run, node: number): readonly number[] {
   }
 }
 
-/** A process that has joined through a member has that member as its only seed. */
+/** Returns the seeds of a node's current process. If it joined through a member, that is its only seed. */
 function currentSeeds({ schedule, frame }: Run, node: number): readonly number[] {
   const join = schedule.scenario.actions.findLast(
     (action) => action.kind === 'join' && action.node === node && action.at < frame.tick,
@@ -59,12 +59,18 @@ export function pendingCalls(run: Run): readonly ChosenCall[] {
   return callsUnderWay(run, run.frame.tick).filter(({ from }) => run.frame.tick <= from)
 }
 
-/** Whether a partner is being picked or has been. The last round's arrows would then be mistaken for the choice. */
+/**
+ * Whether the user is picking a partner, or a chosen call is pending. The last round's arrows are then hidden,
+ * because they would be mistaken for the choice.
+ */
 export function isChoosing(run: Run): boolean {
   return run.player.store.get().caller !== null || pendingCalls(run).length > 0
 }
 
-/** While a partner is being picked, selecting a node in any view picks it, and deselecting cancels. */
+/**
+ * Returns the `Cluster` members for choosing a partner. While the user is picking one, it overrides `select`, so that
+ * selecting a node in any view picks that node, and deselecting cancels.
+ */
 export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick<Cluster, 'select'>> {
   const { caller } = run.player.store.get()
   const pending = pendingCalls(run).map(({ node, to }) => [node, to] as const)
@@ -76,7 +82,7 @@ export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick
       if (to !== null && !offered.includes(to)) return
       run.player.setCaller(null)
       if (to === null) return
-      // The steps then go on to show what comes of calling a node that cannot answer.
+      // Highlight a partner that is not running, so that the next steps show the effects of the unanswered call.
       if (!isRunning(run.frame, to)) run.viewState.dispatch({ type: 'highlight', member: to })
       const only =
         run.player.store.get().onlyMyCalls && allowsOnlyCalls(run.protocol, run.schedule.scenario.params)
@@ -85,7 +91,7 @@ export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick
   }
 }
 
-/** Reads the pending calls, and says in which round each will be made: nodes need not start their rounds together. */
+/** Returns the pending calls, with sentences that give each call's round. Nodes' rounds need not start together. */
 export function readPlan(run: Run, { steps }: Messages) {
   const { tick } = run.frame
   const calls = pendingCalls(run)
@@ -98,7 +104,7 @@ export function readPlan(run: Run, { steps }: Messages) {
     ),
   )
   if (calls.some(({ action }) => action.only)) sentences.push(steps.calls.nobodyElse)
-  // A fault in the same tick takes over from the choices that were made before it.
+  // The calls count as just chosen only if no other action, such as a fault, was added after them.
   const latest = run.schedule.scenario.actions.findLast(({ at }) => at <= Math.ceil(tick))
   const justChosen = latest && isCall(latest) ? calls.filter(({ action }) => action.at >= tick) : []
   return { calls, justChosen, sentences }
@@ -136,7 +142,7 @@ function timedOutMeanwhile({ frame, trace, schedule }: Run, message: InFlightMes
     .some(({ changes }) => changes.some((change) => change.member === to && change.to === STALE))
 }
 
-/** Says what came of the chosen calls, in the step or else in the round. */
+/** Describes the outcome of the chosen calls in `step` or, without a step, in the current round. */
 export function describeOutcomes(run: Run, { steps: { calls } }: Messages, step?: Step): string[] {
   const { tick } = run.frame
   const outcomes = callsUnderWay(run, tick).flatMap((call) => {

@@ -45,7 +45,8 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const spread = followed && tracedSpread(run, followed)
   const reading = readStep(run, t)
   const topic = topicOf(run)
-  // While the network is the topic, the cards speak of the member that a step probes. The dial keeps its centre.
+  // While the network is the topic, focus on the member that the step probes. The arrangement by age is exempt, because
+  // its centre would keep changing.
   const showsProbed = topic.kind === 'network' && run.viewState.get().arrange !== 'age'
   const focus = (showsProbed ? reading?.step.probe?.target : undefined) ?? topic.member
 
@@ -65,8 +66,8 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const isFocusInTrouble = parts.detectsFailures && (parts.network.sides !== null || isTroubled(run, focus))
   const topicSides = isFocusInTrouble ? topicSidesOf(run) : undefined
   const isUntouched = showsOpening(run)
-  // A shade is about one member, which means nothing to a newcomer until they have selected one. The original
-  // system's key has no room to explain it.
+  // Shading shows the entries for one member, which confuses a newcomer who has not selected one. The original system's
+  // legend has no room to explain it, and bubbles replace it during a failure.
   const isOriginal = isOriginalSystem(run.schedule.scenario)
   const ownMetric = isFocusInTrouble || isOpeningRun(run) || isOriginal ? unshaded(metric) : metric
   const step = reading && {
@@ -78,8 +79,9 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
       changes: () => NO_CHANGES,
     }),
   }
-  // Once the sides of a partition have removed each other, only these can join them again. Until it heals, they cannot.
-  const bridges = topicSides && parts.network.sides === null ? retriedSeeds(run) : []
+  // After a partition heals, only calls to seeds can reconnect sides that have removed each other, so badge those
+  // seeds.
+  const reconnectingSeeds = topicSides && parts.network.sides === null ? retriedSeeds(run) : []
   const seedBadge = { icon: 'seed', text: t.picture.seedNode } as const
   const { caller } = run.player.store.get()
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
@@ -121,14 +123,15 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     relays: relays(run, focus),
     isOriginal,
     retriesSeeds: () => retriedSeeds(run).length > 0,
-    badges: (node) => [...parts.badges(node), ...(bridges.includes(node) ? [seedBadge] : [])],
+    badges: (node) => [...parts.badges(node), ...(reconnectingSeeds.includes(node) ? [seedBadge] : [])],
     describe(node) {
       const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)
       if (node === focus || !parts.observes(node)) return own
       const pair = { observer: node, subject: focus }
-      // A node in a crowd has no card for its entry.
+      // A large cluster shows no cards, so add the node's entry for the focus member.
       if (isCrowd({ ...capabilities, ...parts, spread })) return `${own} · ${describeCell(run, pair, t)}`
-      // A shared bubble does not say whose it is. The entry's age is left out, or playback would keep a screen reader talking.
+      // Add the node's belief, because a shared bubble does not name its nodes. Omit the entry's age, which a screen
+      // reader would announce continuously during playback.
       return isFocusInTrouble && !spread ? `${own} · ${describeBelief(run, pair, t)}` : own
     },
     step,
@@ -146,9 +149,9 @@ function describeNode(run: Run, lists: MemberLists, node: number, t: Messages): 
   if (node >= run.frame.nodes) return name
   if (observer !== null && node !== observer)
     return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
-  const opinions = beliefCountsOf(presenterFor(run.protocol).frameOf(run), node)
+  const beliefCounts = beliefCountsOf(presenterFor(run.protocol).frameOf(run), node)
   const sentences = beliefsShown(run.protocol).flatMap((belief) => {
-    const count = opinions[belief] as number
+    const count = beliefCounts[belief] as number
     if (count === 0) return []
     const sentence = t.graph.opinions[beliefName(belief)](count)
     const isWrong = lists.members.some((other) => lists.checkVerdict(other, node, belief))

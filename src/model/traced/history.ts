@@ -1,4 +1,7 @@
-/** Adapts a full trace for the space–time view, which tells the story of the focus member. */
+/**
+ * Adapts a full trace for the space–time view. The view shows the focus member's "story": the messages, beliefs and
+ * timeouts that concern that member. The files in `story/` compute its parts.
+ */
 
 import { ticks } from 'd3'
 import type { Messages } from '../../locales/index.ts'
@@ -64,22 +67,23 @@ export function tracedHistory(
     const others = (chosen ?? spotlight().race?.lanes ?? []).filter((node) => node !== pair.subject)
     return [...new Set([pair.observer, ...others, pair.subject])]
   }
+  // A stub is a short arrow from a node that has no lane.
   const hasStubs = (): boolean =>
     (lanes()?.length ?? Infinity) < run.trace.nodes && !spotlight().race && !silenceMeasure(run, t)
   const roundsInView = (width: number): RoundSpan => {
-    const [lit, pair] = [primarySpotlight(), storyPair(primary)]
-    if (pair && silenceMeasure(primary, t)) return silenceRounds(primary, lit, pair.subject)
-    return pair && lit.race
-      ? raceRounds(primary, lit.race, pair.subject, width)
-      : defaultRounds(primary, lit, width)
+    const [highlighted, pair] = [primarySpotlight(), storyPair(primary)]
+    if (pair && silenceMeasure(primary, t)) return silenceRounds(primary, highlighted, pair.subject)
+    return pair && highlighted.race
+      ? raceRounds(primary, highlighted.race, pair.subject, width)
+      : defaultRounds(primary, highlighted, width)
   }
   return {
     label: t.spaceTime.label,
-    key: (hidesLanes, without) =>
-      keyOf(run, t, scope, compared !== null, without).join(t.steps.space) +
-      ((hidesLanes || hasStubs()) && !storyOptions(run).omit?.includes('news')
-        ? t.steps.space + t.spaceTime.key.stubs
-        : ''),
+    key(hidesLanes, without) {
+      const sentences = keyOf(run, t, scope, compared !== null, without)
+      const showsStubs = (hidesLanes || hasStubs()) && !storyOptions(run).omit?.includes('news')
+      return (showsStubs ? [...sentences, t.spaceTime.key.stubs] : sentences).join(t.steps.space)
+    },
     cursor: () => run.shownTick,
     seek: (tick) => void run.player.seek(tick),
     horizon: () => furthestTickShown(run),
@@ -94,7 +98,7 @@ export function tracedHistory(
       if (fixed) return fixed
       const { from, to } = roundsInView(width)
       const round = ownTicks(primary.trace.ticksPerRound)
-      // A cone needs room for the step's future, as far as that has been seen.
+      // Extend the range to show the future half of the causal cone, as far as the user has played.
       const seen = Math.ceil(furthestTickShown(primary) / primary.trace.ticksPerRound)
       const end = scope === 'cone' ? Math.max(to, Math.min(seen, 2 * to - from)) : to
       return { fromTick: from * round, spanTicks: (end - from) * round }
@@ -179,6 +183,7 @@ export function tracedHistory(
   }
 }
 
+/** Returns the sentences of the diagram's legend. Those about the marks in `without` are left out. */
 function keyOf(
   run: Run,
   t: Messages,
@@ -223,7 +228,7 @@ function tickMs(run: Run): number {
   return msPerTick(run.schedule.scenario)
 }
 
-/** Returns the cone of a step's last event; null if that is a message which no node has read. */
+/** Returns the causal cone of a step's last event; null if that event is a message that no node has read. */
 function coneOf(trace: Trace, { happenings }: Step, span: RoundSpan): Cone | null {
   const last = happenings.at(-1) ?? happenings[0]
   const round = Math.floor(last.tick / trace.ticksPerRound)

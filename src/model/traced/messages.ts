@@ -59,7 +59,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
     isFlood || flight.sentTick < oldestTick
       ? null
       : details.contentOf(flight, Math.max(shownTick, flight.bornTick + 1))
-  // A script's next round may be a storm.
+  // Do not prefetch a script's next round, in which its messages may multiply without limit.
   const lastRound = schedule.scenario.code ? trace.rounds - 1 : trace.rounds
   if (hasContents && lastRound >= 0)
     for (const wanted of [round, round + 1]) details.prefetch(Math.min(wanted, lastRound))
@@ -77,7 +77,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
   }
   const isUnread = unreadAt(run)
   const shown: ShownMessage[] = []
-  // Only a paused picture of relay asks. A message to a node that is down brings it nothing.
+  // `newsOf` is lazy, because only a paused graph of relay calls it. `arriving` omits messages to nodes that are down.
   const arriving: InFlightMessage[] = []
   let news: ReturnType<typeof newsInFlight> | undefined
   const newsOf = (flight: InFlightMessage): readonly number[] => {
@@ -87,10 +87,12 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
   for (const flight of flightsToDraw(run, firstRound, round)) {
     const { from, to, seq, kind, isStream, loss, bornTick, sentTick } = flight
     const isLost = loss !== null && loss.tick < shownTick && bornTick < shownTick
-    const mark = isLost ? 1 - (shownTick - loss.tick) / (LOSS_ROUNDS * trace.ticksPerRound) : null
+    const lossFade = isLost ? 1 - (shownTick - loss.tick) / (LOSS_ROUNDS * trace.ticksPerRound) : null
     const isArriving = loss === null && bornTick < shownTick && dueAt(flight, shownTick) === shownTick
     const isVisible =
-      mark === null ? isInFlight(flight, frame, shownTick) || isArriving || isUnread(flight) : mark > 0
+      lossFade === null
+        ? isInFlight(flight, frame, shownTick) || isArriving || isUnread(flight)
+        : lossFade > 0
     if (!isVisible) continue
     if (!isLost && frame.up[to] === 1) arriving.push(flight)
     shown.push({
@@ -101,7 +103,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
       isStream,
       sentTick,
       progress: shownProgress(flight, shownTick),
-      loss: mark,
+      loss: lossFade,
       isNews: loss === null && bringsNews(flight),
       ...(relays(run, from) && { brings: () => newsOf(flight), name: () => sendingFunctionOf(run, flight) }),
       rows() {
@@ -180,13 +182,13 @@ function readUpdaters(words: Uint32Array, nodes: number, member: number): Readon
   const update = (_tick: number, observer: number): void => {
     if (delivered !== null && observer !== member) keys.add(delivered)
   }
-  const actAlone = (): void => {
+  const clearDelivered = (): void => {
     delivered = null
   }
   readEvents(words, {
     about: member,
-    up: actAlone,
-    wake: actAlone,
+    up: clearDelivered,
+    wake: clearDelivered,
     deliver(_tick, from, seq) {
       delivered = messageKey(nodes, from, seq)
     },

@@ -13,14 +13,15 @@ import { hasMeaningfulAge } from '../presenters/stamps.ts'
 import { mayHaveSaidGoodbye } from '../presenters/summary.ts'
 import { causesOfProbe, isOwnCount } from '../why/path.ts'
 
-/** More lost messages than this would hide the wall, and a larger cluster has no room for any. */
+/** Limits on drawing lost messages. More of them would hide the partition line, and a larger cluster has no room. */
 const LOST = { maxShown: 4, maxRoundsBack: 12, maxNodes: 24 }
 
+/** Returns the messages lost at the partition if that is the topic, or else those that informed each node. */
 export function tracedNews(run: Run, { focus, topicSides }: Pick<Cluster, 'focus' | 'topicSides'>): News {
   const { trace, frame } = run
   if (topicSides) {
     const lost = latestLost(run, ({ from, to }) => topicSides[from] !== topicSides[to])
-    // Neither side is the faulty one, so each has a share.
+    // A partition affects all sides alike, so show equally many losses from each.
     const bySide = groups(lost, ({ from }) => topicSides[from])
     const share = Math.max(1, Math.floor(LOST.maxShown / bySide.length))
     const shown = bySide.flatMap(([, sent]) => sent.slice(0, share)).slice(0, LOST.maxShown)
@@ -40,47 +41,48 @@ export function tracedNews(run: Run, { focus, topicSides }: Pick<Cluster, 'focus
   return { ...NO_NEWS, deliveries: deliveriesOf(run, focus, observed, firstOnset), probe: ping?.hops ?? [] }
 }
 
+/** Returns the message that last changed each entry, in order of delivery. */
 function deliveriesOf(
   run: Run,
   member: number,
   entries: readonly EntryChange[],
   firstOnset: EntryChange | undefined,
 ): Hop[] {
-  const stampsAge = hasMeaningfulAge(run.protocol)
-  const verdict = mayHaveSaidGoodbye({ run, frame: run.frame }, member) ? 'gone' : 'failed'
+  const hasAgeingStamps = hasMeaningfulAge(run.protocol)
+  const failedContent = mayHaveSaidGoodbye({ run, frame: run.frame }, member) ? 'gone' : 'failed'
   const found = entries.flatMap((entry) => {
-    const change = findChange(entry, (one, previous) => contentOf(one, previous, stampsAge) !== null)
-    const content = change?.previous && contentOf(change, change.previous, stampsAge)
+    const change = findChange(entry, (one, previous) => contentOf(one, previous, hasAgeingStamps) !== null)
+    const content = change?.previous && contentOf(change, change.previous, hasAgeingStamps)
     if (!change?.message || !content) return []
-    // That the member is alive explains no accusation, and is old news to a node that has yet to hear of one.
+    // Skip an "alive" update if the node now accuses the member, or if the update predates the first accusation.
     const isOutdated = isSuspectedOrFailed(entry.belief) || change.position < (firstOnset?.position ?? 0)
     if (content === 'alive' && isOutdated) return []
-    // A ring assumes that all members are alive, so their first greetings are no news.
+    // A ring starts with all members alive, so the first message from a member tells the node nothing new.
     if (content === 'alive' && run.protocol.monitorsSubset && change.previous?.stamp === ABSENT) return []
     if (content === 'failed' && isOwnCount(run, change)) return []
     const { from, seq } = change.message
-    const told = content === 'failed' ? verdict : content
-    const delivery: Hop = { from, to: entry.node, seq, content: told, isLost: false }
+    const shownContent = content === 'failed' ? failedContent : content
+    const delivery: Hop = { from, to: entry.node, seq, content: shownContent, isLost: false }
     return { position: change.position, delivery }
   })
   return sort(found, ({ position }) => position).map(({ delivery }) => delivery)
 }
 
-/** Returns what a node took from a message; null if the change came from its own timer. */
+/** Returns the kind of update that a message delivered; null if the change did not come from a message's content. */
 function contentOf(
   { message, stamp, belief }: EntryChange,
   previous: EntryChange,
-  stampsAge: boolean,
+  hasAgeingStamps: boolean,
 ): Hop['content'] | null {
   if (!message || (stamp === previous.stamp && belief === previous.belief)) return null
   if (belief === SUSPECT) return 'suspect'
   if (belief === DEAD) return 'failed'
-  // A node may check its timers while it reads a message, so a stale entry need not be the sender's doing.
-  if (stampsAge) return stamp !== previous.stamp && stamp !== ABSENT ? 'stamp' : null
+  // Only a new stamp counts. A node may check its timers while it reads a message, and mark an entry stale by itself.
+  if (hasAgeingStamps) return stamp !== previous.stamp && stamp !== ABSENT ? 'stamp' : null
   return isFailed(belief) ? 'failed' : 'alive'
 }
 
-/** Returns the messages that the network has dropped and that matter, the latest first. Two nodes have at most one. */
+/** Returns the recently dropped messages that pass `matters`, latest first, and at most one for each pair of nodes. */
 function latestLost(run: Run, matters: (flight: InFlightMessage) => boolean): InFlightMessage[] {
   const { trace, frame } = run
   const last = Math.ceil(frame.tick / trace.ticksPerRound) - 1

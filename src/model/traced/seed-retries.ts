@@ -1,4 +1,4 @@
-/** Finds the calls to members that the caller has given up. Unexplained, they look like a fault of the detector. */
+/** Finds calls to members that the caller believes failed. Without an explanation, such calls look like a bug. */
 import type { Run } from '../../session/session.ts'
 import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
 import { REMOVED } from '../../sim/core/members/belief.ts'
@@ -14,7 +14,7 @@ import { presenterFor } from '../presenters/registry.ts'
 
 const LIST_CALLS = ['push', 'pull', 'push-pull']
 
-/** Returns the seeds with which a node's latest process before `tick` started. One that joined has only its contact. */
+/** Returns the seeds of a node's latest process before `tick`. If it joined through a member, that is its only seed. */
 export function startingSeeds({ schedule }: Run, node: number, tick: number): readonly number[] {
   const start = transitionsOf(schedule).findLast(
     (one) => one.change.node === node && one.tick < tick && one.before === 'down' && one.after === 'up',
@@ -29,7 +29,7 @@ function isListCall({ protocol, schedule: { scenario } }: Run, { from, kind }: I
   return LIST_CALLS.includes(presenterFor(protocol).purposeOf(name, scenario.params))
 }
 
-/** Says why a message goes to a member that its sender has given up in `frame`; null if it has not. */
+/** Returns why a message goes to a member that its sender believes failed in `frame`; null if no reason applies. */
 export function whyStillCalled(
   run: Run,
   flight: InFlightMessage,
@@ -43,15 +43,18 @@ export function whyStillCalled(
 }
 
 const readFrame = createFrameReader()
-/** The answers by round and message, because the graph asks on every animation frame. */
-const answers = perTrace((trace) => createRoundIndex(trace, () => new Map<number, boolean>(), 2))
+/** Caches `isSeedRetry` by round and message, because the graph calls it on every animation frame. */
+const seedRetryCache = perTrace((trace) => createRoundIndex(trace, () => new Map<number, boolean>(), 2))
 
-/** Judges by the caller's list when it sent the message, because the reply may since have revived the seed. */
+/**
+ * Whether a message goes to a failed member only because that member is a seed. It checks the sender's list at the
+ * time of sending, because the reply may since have revived the seed.
+ */
 export function isSeedRetry(run: Run, flight: InFlightMessage): boolean {
   const { trace } = run
   const round = Math.floor(flight.sentTick / trace.ticksPerRound)
   if (!trace.holds(round) || !isListCall(run, flight)) return false
-  const known = answers(trace).of(round)
+  const known = seedRetryCache(trace).of(round)
   const key = messageKey(trace.nodes, flight.from, flight.seq)
   const isRetry =
     known.get(key) ?? whyStillCalled(run, flight, readFrame(trace, flight.sentTick + 1)) === 'seed'

@@ -51,7 +51,9 @@ function inTimeOrder(infections: Infections): Infection[] {
   return [...all].sort((a, b) => a.tick - b.tick || a.node - b.node)
 }
 
-/** A call is wasted if the caller had the update when it called, and the receiver before it read the call. */
+/**
+ * Returns the drawn round's wasted calls: the caller had the update when it called, and the receiver had it already.
+ */
 function wastedCalls({ trace, frame, schedule, protocol }: Run, infections: Infections): NodePair[] {
   const round = Math.ceil(frame.tick / trace.ticksPerRound) - 1
   const fromHolders = new Set<number>()

@@ -56,7 +56,7 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
         describeChanges,
         explainAck,
         describeHarmless,
-        explainSilentEnd,
+        explainFailedProbeOfSuspect,
         explainRelay,
         announceReply,
         describeReunion,
@@ -65,12 +65,12 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
   return sentences.join(t.steps.space)
 }
 
-/** A script may lower a stamp, so what it changes is not called newer. */
+/** Whether a node runs a script. A script may lower a stamp, so captions say "changed" for it, and not "newer". */
 function runsScript({ schedule }: Run, node: number): boolean {
   return scriptForNode(schedule.scenario, node) !== undefined
 }
 
-/** The original system's captions name the article's functions. */
+/** Whether the run is the original system, whose captions use the names of its Go functions. */
 function isOriginal({ schedule }: Run): boolean {
   return isOriginalSystem(schedule.scenario)
 }
@@ -126,7 +126,7 @@ function describePurpose({ run, t, merge }: Context, messages: readonly Happenin
   return t.steps.purposes[name]?.(from, to, about) ?? t.steps.sends(from, to, kindName(t.messageKinds, kind))
 }
 
-/** Says what a fault did to a message that arrives all the same. */
+/** Says how a fault garbled or delayed a message that still arrived. */
 function describeFault({ run, t, step }: Context): string[] {
   const [{ kind, flight }, another] = step.happenings
   if (kind !== 'deliver' || !flight || another) return []
@@ -136,7 +136,10 @@ function describeFault({ run, t, step }: Context): string[] {
   return [t.steps.retimed(t.format.seconds(clockAt(flight.dueTick - flight.sentTick, run.schedule.timeBase)))]
 }
 
-/** A timeout comes before the late message that causes it. */
+/**
+ * Says that a fault delayed the probe. The timeout's step comes before the late message's, so the cause is not yet
+ * visible.
+ */
 function explainLateAck({ run, t, step: { probe, happenings } }: Context): string[] {
   const [{ tick, retries }] = happenings
   const effects = probe?.flights
@@ -147,8 +150,11 @@ function explainLateAck({ run, t, step: { probe, happenings } }: Context): strin
     : []
 }
 
-/** A failed probe of a suspect changes no belief, so its last message has to end its story. */
-function explainSilentEnd({ t, step, after: { frame } }: Context): string[] {
+/**
+ * Says at a probe's last message that the probe failed, if the prober already suspects the target. Such a failure
+ * changes no belief, so it has no step of its own.
+ */
+function explainFailedProbeOfSuspect({ t, step, after: { frame } }: Context): string[] {
   const { probe, after } = step
   if (!probe || Number.isFinite(probe.ackedAt)) return []
   const { prober, target, flights, arrivals } = probe
@@ -162,13 +168,13 @@ function describeHarmless({ run, t, step, after }: Context): string[] {
   return describeHarmlessStep(run, t, step, after.frame)
 }
 
-/** Says why a node calls a member that it has given up. */
+/** Says why a node calls a member that it believes failed. */
 function explainCall({ run, t, merge }: Context): string[] {
   const reason = merge?.sent && whyStillCalled(run, merge.flight, merge.sent.frame)
   return reason ? [t.steps.stillCalled[reason](merge.flight.to)] : []
 }
 
-/** A message can outlive its sender's crash, and the sender would otherwise seem to be running. */
+/** Says that a message was sent before its sender crashed. The sender would otherwise seem to be running. */
 function explainDeadSender({ t, step, after }: Context): string[] {
   const senders = distinct(step.happenings.map(({ from }) => from))
   return senders
@@ -177,7 +183,7 @@ function explainDeadSender({ t, step, after }: Context): string[] {
     .map(t.steps.sentEarlier)
 }
 
-/** Otherwise a running node would seem to lose messages in a network that loses none. */
+/** Says that a message was meant for the receiver's old process. It would otherwise look like a network loss. */
 function explainRestart({ t, step, after }: Context): string[] {
   const missed = step.happenings.find(
     ({ node, flight }) => flight?.loss?.reason === GONE && after.frame.up[node] === 1,
@@ -198,7 +204,7 @@ function explainRelay({ run, t, step }: Context): string[] {
   return informed.length === 0 ? [] : [onward(distinct(informed.map(({ node }) => node)))]
 }
 
-/** One would expect an ack from a suspect to clear it, so the caption says why it does not. */
+/** Says why an ack from a suspect does not clear the suspicion, as a reader would expect it to. */
 function explainAck({ t, step, after: { frame } }: Context): string[] {
   const leavesSuspicion = ({ kind, node, part }: Happening): boolean =>
     kind === 'deliver' &&
@@ -217,7 +223,7 @@ function announceReply({ run, t, step }: Context): string[] {
   return replyTo(run, step) ? [t.steps.replyOnItsWay] : []
 }
 
-/** Marks the message that joins two sides which had given each other up in a partition. */
+/** Says so if the step reconnects two sides that had declared each other failed during a partition. */
 function describeReunion({ run, t, step, before, after }: Context): string[] {
   const wasPartitioned = run.schedule.scenario.actions.some(
     ({ kind, at }) => kind === 'partition' && at < step.after,
@@ -249,20 +255,20 @@ function describeMerge(context: Context): string[] {
       return haveExpired(context, merge, ignored)
         ? [t.steps.expired(to, ignored, newer.length - ignored.length)]
         : [t.steps.ignored(to, newer.length, ignored.length)]
-    // The entry that brings a member back has its own sentence, and the others would distract from it.
+    // A revived member gets its own sentence, and a count of the other entries would distract from it.
     if (step.happenings.some(revives)) return []
     const taken = changed.filter((member) => member !== to).length
     return taken === 0 && rows.length === 0 ? [] : [took(taken)]
   }
   if (run.protocol.stamp === 'incarnation' && step.happenings[0].learned.includes(to))
     return [describeRefutation(context, merge)]
-  const hasVerdicts = detectsFailures(run.protocol) && step.happenings[0].changes.length > 0
+  const hasBeliefChanges = detectsFailures(run.protocol) && step.happenings[0].changes.length > 0
   const [member] = changed
   const old = member === undefined ? null : changes(to, member)
   const isPing = flight.kind === run.protocol.probeKinds?.ping
   const isAllAgreed = rows.length > 0 && rows.every(({ isAgreed }) => isAgreed)
   if (isPing && isAllAgreed && old === null) return [t.steps.agreed(to)]
-  if (hasVerdicts || old === null) return []
+  if (hasBeliefChanges || old === null) return []
   if (changed.length > 1) return [took(changed.length)]
   const row = merged.row(to, old.member)
   const column = old.state === row.state ? 'value' : 'state'
@@ -304,7 +310,7 @@ function describeChanges({ run, t, step, before, after }: Context): string[] {
     // reason.
     return runsScript(run, happening.node) ? null : explain(source, happening, change, after.frame)
   }
-  const verdicts = step.happenings.flatMap((happening) =>
+  const beliefChanges = step.happenings.flatMap((happening) =>
     happening.changes.map((change) => ({
       ...change,
       observer: happening.node,
@@ -314,7 +320,7 @@ function describeChanges({ run, t, step, before, after }: Context): string[] {
   // Group equal reasons. Formatting a reason with no names leaves only its wording and numbers, which serve
   // as a key.
   const alike = groups(
-    verdicts,
+    beliefChanges,
     ({ from, to, reason }) => `${from === UNKNOWN} ${to} ${reason?.text([], [])} ${reason?.sequel}`,
   )
   return alike.flatMap(([, group]) => {

@@ -30,7 +30,10 @@ export interface StepReading {
 
 const [frameBefore, frameAfter] = [createFrameReader(), createFrameReader()]
 
-/** One act can change several beliefs. The label shows the first, and the caption begins with it. */
+/**
+ * Sorts each happening's belief changes so that those about `member` come first. The label shows the first change,
+ * and the caption begins with it.
+ */
 function withMemberFirst(step: Step, member: number): Step {
   const reorder = (happening: Happening): Happening => ({
     ...happening,
@@ -92,7 +95,7 @@ export function showStep(
     // keeps its label, because its card is headed "piggybacked".
     return { ...callOf(message), ...(merge && !message.part ? { label: null } : labelOf(message)) }
   })
-  // The messages that a timeout sends have only set out, so they are not among the step's arrivals.
+  // The messages that a timeout sends are still in flight, so they are not among the step's arrivals.
   const retries = happenings.flatMap((happening) => {
     const receivers = quietReceivers(run, happening) ?? happening.retries.map(({ flight }) => flight.to)
     return receivers.map((to) => ({ from: happening.node, to, progress: 1, isLost: false }))
@@ -124,10 +127,13 @@ export function showStep(
   }
 }
 
-/** Returns the messages of the step's probe that led up to it. A reply replaces its request, or the arrow would have two heads. */
+/**
+ * Returns the earlier messages of the step's probe. An answered request is omitted, because its arrow and the reply's
+ * would overlap.
+ */
 function earlierInProbe({ happenings }: Step): Arrival[] {
   const [first] = happenings
-  // One helper may be a hop ahead of another, but that is for the next step to tell.
+  // One helper may be a hop ahead of another. Leave those later arrivals to the next step.
   const earlier = (probeOf(first)?.arrivals ?? []).filter(
     ({ node, after }) =>
       after < first.after || happenings.some((own) => own.from === node && after < own.after),
@@ -139,7 +145,10 @@ function earlierInProbe({ happenings }: Step): Arrival[] {
   return earlier.filter((arrival) => !isAnswered(arrival))
 }
 
-/** Returns whom a node sends to when it wakes and changes no belief; null for any other happening. */
+/**
+ * Returns the receivers of a routine wake-up, which changes no belief and follows no timeout. Null for other
+ * happenings.
+ */
 export function quietReceivers({ trace }: Run, happening: Happening): number[] | null {
   const { kind, node, tick, after, changes, retries, failedProbe } = happening
   if (kind !== 'wake' || changes.length > 0 || retries.length > 0 || failedProbe) return null
@@ -157,8 +166,8 @@ interface Waiting {
 }
 
 /**
- * If a step's message finds its receiver silent, returns the node whose timer for that member runs out first. Where
- * every entry has a timer, no node stands out.
+ * If the step's message goes to a node that is not running, returns the observer whose timer for that node expires
+ * first. Undefined if the protocol has a timer on every entry, since no observer then stands out.
  */
 export function waitingIn({ step, after }: Pick<StepReading, 'step' | 'after'>): Waiting | undefined {
   const [first] = step.happenings
@@ -172,6 +181,9 @@ export function waitingIn({ step, after }: Pick<StepReading, 'step' | 'after'>):
   return least(timers, ({ leftMs }) => leftMs)
 }
 
+/**
+ * Whether a happening changed its node's entry for a member. A node's routine update of its own stamp does not count.
+ */
 function touches({ kind, node, changes, learned }: Happening, member: number): boolean {
   const isRoutine = kind === 'wake' && member === node
   return changes.some((change) => change.member === member) || (learned.includes(member) && !isRoutine)

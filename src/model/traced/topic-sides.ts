@@ -1,4 +1,4 @@
-/** Decides whether the topic is a partition, so that nodes speak of the other side and not of one member. */
+/** Decides whether the topic is a partition. The nodes' cards then describe the other side instead of one member. */
 import type { Run } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
@@ -6,7 +6,10 @@ import { sidesStillApart } from '../caption/partition.ts'
 import type { Cluster } from '../cluster.ts'
 import { networkAt } from '../simulated/cluster.ts'
 
-/** A partition gives way to a topic of one member, and to the dial, which has one member at its centre. */
+/**
+ * Returns each node's side if the topic is a partition, otherwise undefined. A member or an update as the topic takes
+ * priority, and so does the arrangement by age, which is centred on one member.
+ */
 export function topicSidesOf(run: Run): Cluster['topicSides'] {
   const { frame, viewState } = run
   const { kind, member } = topicOf(run)

@@ -24,7 +24,7 @@ export function allArrows(
   return arrowsIn(rounds, kinds).filter(({ sentTick, endTick }) => endTick >= fromTick && sentTick <= toTick)
 }
 
-/** Returns the messages that were sent in some consecutive rounds, each with its last known fate. */
+/** Returns the messages sent in some consecutive rounds, each marked as arrived, lost or still in flight. */
 function arrowsIn(rounds: readonly Lanes[], kinds: readonly MessageKind[]): Arrow[] {
   const arrows = new Map<string, Arrow>()
   const update = (from: number, seq: number, to: number, endTick: number, end: Arrow['end']): void => {

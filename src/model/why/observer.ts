@@ -1,4 +1,4 @@
-/** Chooses the node whose belief about the focus member is explained. The graph rings it, and the chart follows it. */
+/** Chooses the node whose belief about the focus member is explained. The graph and the age chart highlight it. */
 import { greatest, least, range, sort } from 'd3'
 import type { Run } from '../../session/session.ts'
 import { createStore } from '../../session/store.ts'
@@ -17,7 +17,7 @@ import { causesOf, watches } from './path.ts'
 interface Choice {
   readonly member: number
   readonly observer: number
-  /** The position at which it was made. */
+  /** The cursor's position when the node was chosen. */
   readonly tick: number
 }
 
@@ -28,34 +28,35 @@ export const observerChoiceOf = perObject((_: ViewStateStore) =>
 
 interface Shown extends Choice {
   readonly scenario: Scenario
-  /** Identifies the member's outage; null while it runs. */
+  /** The tick at which the member's outage began; null while the member is running. */
   readonly outage: number | null
 }
 
-/** The node that a page has explained last. It outlasts the trace, which another timeout replaces. */
-const memoryOf = perObject((_: ViewStateStore): { shown?: Shown } => ({}))
+/** The node that was last explained. It is keyed by the view state, because changing the timeout replaces the trace. */
+const lastShownOf = perObject((_: ViewStateStore): { shown?: Shown } => ({}))
 
-/** The nodes that can be explained. A paused node's belief stands still. */
+/**
+ * Returns the nodes whose belief can be explained: the other running nodes. A paused node does not update its belief.
+ */
 export function observersOf({ frame }: Run, member: number): number[] {
   return range(frame.nodes).filter((node) => node !== member && isRunning(frame, node))
 }
 
-/** Returns null unless the topic is a failure or an accusation of one member. */
+/** Returns the node to explain, and remembers it. Null unless the topic is a failure or an accusation of one member. */
 export function explainedObserverOf(run: Run): number | null {
   const { frame, viewState, schedule } = run
   if (run.samples || !detectsFailures(run.protocol)) return null
   const { kind, member } = topicOf(run)
-  const memory = memoryOf(viewState)
+  const memory = lastShownOf(viewState)
   if (kind === 'update' || !needsExplaining(run, member, memory.shown) || topicSidesOf(run)) return null
 
   const observers = observersOf(run, member)
   const { choice } = observerChoiceOf(viewState).get()
   const { pair } = viewState.get()
   const chosen = choice?.member === member ? choice : undefined
-  const outage = isRunning(frame, member)
-    ? null
-    : ((frame.up[member] ? frame.frozenTick : frame.sinceTick)[member] ?? null)
-  const wanted = [
+  const stopTick = frame.up[member] ? frame.frozenTick[member] : frame.sinceTick[member]
+  const outage = isRunning(frame, member) ? null : (stopTick ?? null)
+  const byPriority = [
     chosen?.tick === frame.tick ? chosen.observer : undefined,
     observerInStep(run, member),
     pair?.subject === member ? pair.observer : undefined,
@@ -63,13 +64,16 @@ export function explainedObserverOf(run: Run): number | null {
     memory.shown && staysShown(run, memory.shown, member, outage) ? memory.shown.observer : undefined,
   ]
   const observer =
-    wanted.find((node) => observers.includes(node ?? -1)) ?? defaultObserver(run, member, observers)
+    byPriority.find((node) => observers.includes(node ?? -1)) ?? defaultObserver(run, member, observers)
   if (observer === undefined) return null
   memory.shown = { member, observer, outage, tick: frame.tick, scenario: schedule.scenario }
   return observer
 }
 
-/** The explanation outlasts a recovery, or else the panel would jump during playback and under the timeout's handle. */
+/**
+ * Whether to show an explanation for the member. It stays after a recovery, so that the panel's layout does not jump
+ * during playback or while the user drags the timeout slider.
+ */
 function needsExplaining(run: Run, member: number, shown: Shown | undefined): boolean {
   const { frame, schedule, viewState } = run
   if (isTroubled(run, member)) return true
@@ -78,18 +82,21 @@ function needsExplaining(run: Run, member: number, shown: Shown | undefined): bo
   return isAboutFailure(run) && member === (failedMember(frame, schedule) ?? viewState.get().accused)
 }
 
-/** Whether two scenarios differ in their settings at most. */
+/** Whether two scenarios have the same protocol, size and number of actions. Their settings may differ. */
 export function isSameCluster(a: Scenario, b: Scenario): boolean {
   return a.protocol === b.protocol && a.nodes === b.nodes && a.actions.length === b.actions.length
 }
 
-/** A node is chosen once for each outage. An accusation is over for it when it has recovered and others are still wrong. */
+/**
+ * Whether to keep explaining the same node. It is kept for a whole outage. If the member is running, the node is
+ * replaced once it has dropped its accusation while another node still holds one.
+ */
 function staysShown(run: Run, shown: Shown, member: number, outage: number | null): boolean {
   const { frame, schedule } = run
   const { protocol, nodes } = schedule.scenario
   const hasSameNodes = shown.scenario.protocol === protocol && shown.scenario.nodes === nodes
   if (!hasSameNodes || shown.member !== member || shown.outage !== outage) return false
-  // Another timeout shows what becomes of the same node at the same instant.
+  // At an unchanged tick, keep the node, so that the user sees how another timeout affects it.
   if (outage !== null || shown.tick === frame.tick) return true
   const accuses = (node: number): boolean =>
     isSuspectedOrFailed(frame.beliefs[node * nodes + member] as number)
@@ -98,10 +105,10 @@ function staysShown(run: Run, shown: Shown, member: number, outage: number | nul
 
 /** Following every node's path would take too long in a large cluster. */
 const MAX_COMPARED = 24
-/** A path of this many hops shows how gossip travels, and a longer one only takes more room. */
-const TELLING_HOPS = 3
+/** The preferred length of a path. It is enough to show how gossip travels, and a longer one only takes more room. */
+const PREFERRED_HOPS = 3
 
-/** Picks a node that is as wrong as any, and among those one with a telling path. */
+/** Picks, among the nodes whose belief is most wrong, the one whose path is closest to `PREFERRED_HOPS`. */
 function defaultObserver(run: Run, member: number, observers: readonly number[]): number | undefined {
   const { trace, frame } = run
   const wrongness = (node: number): number => {
@@ -114,20 +121,21 @@ function defaultObserver(run: Run, member: number, observers: readonly number[])
   let candidates = observers.filter((node) => wrongness(node) === worst)
   const entries = entriesAt(trace, member, frame.tick)
   if (worst === 0) {
-    // Nobody is wrong now. The latest change shows the last mistake, or accounts for the detection time.
-    const lastVerdict = (node: number): number =>
+    // Nobody is wrong now, so prefer the nodes that accused the member last. They show the latest false positive, or
+    // the end of the detection time.
+    const lastAccusationTick = (node: number): number =>
       findChange(entries[node], ({ belief }, previous) => belief !== LIVE && !isFailed(previous.belief))
         ?.tick ?? 0
-    const latest = Math.max(...candidates.map(lastVerdict))
-    candidates = candidates.filter((node) => lastVerdict(node) === latest)
+    const latest = Math.max(...candidates.map(lastAccusationTick))
+    candidates = candidates.filter((node) => lastAccusationTick(node) === latest)
   }
-  // A bubble names the node whose probe failed first, so a path should begin there too.
+  // The graph's bubble names the node whose probe failed first, so prefer a path that begins with that probe.
   const firstAccuser = least(observers, (node) => accusationOnset(entries[node])?.position)
   const score = (node: number): number => {
     const causes = causesOf(run, node, member)
     const isOtherProbe = causes.some((cause) => cause.kind === 'pinged' && cause.node !== firstAccuser)
     const hops = causes.flatMap((cause) => cause.hops).filter(({ content }) => content !== 'helper')
-    return -Math.abs(hops.length - TELLING_HOPS) - (isOtherProbe ? 2 : 0)
+    return -Math.abs(hops.length - PREFERRED_HOPS) - (isOtherProbe ? 2 : 0)
   }
   // In a ring, only the watchers have a path before the verdict.
   const watchersFirst = sort(candidates, (node) => !watches(run, node, member))

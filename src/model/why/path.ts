@@ -1,6 +1,6 @@
 /**
- * Finds in a trace how one node came by its belief about a member: the events that led to it, and the messages that
- * carried it. Where the trace does not show a cause, the events begin later or are left out.
+ * Reconstructs from a trace why one node holds its belief about a member: the events that led to the belief, and the
+ * messages that carried it. Causes that the trace does not show are left out, so a path may be incomplete.
  */
 import { range, sort } from 'd3'
 import type { Run } from '../../session/session.ts'
@@ -23,12 +23,14 @@ import { mayHaveSaidGoodbye } from '../presenters/summary.ts'
 /** What nodes pass on to each other. */
 type Update = Exclude<Hop['content'], 'probe' | 'helper' | 'any'>
 
-/** One event on the way to a belief, with the messages that it names. */
+/** One event that led to a belief. `hops` are the messages that its sentence mentions. */
 export type Cause = { readonly tick: number; readonly node: number; readonly hops: readonly Hop[] } & (
   | { readonly kind: 'wrote' | 'refuted' | 'said-goodbye' | 'resumed' | 'restarted' | 'lost' }
   /** The member stopped. `sinceTick` is when it had written the timestamp on the path. */
   | { readonly kind: 'stopped'; readonly outage: Outage; readonly sinceTick: number | null }
-  /** An update arrived. It came `from` its only sender or from the member, and `through` those that passed it on. */
+  /**
+   * An update arrived. `from` is its source, if the sentence names one, and `through` are the nodes that relayed it.
+   */
   | {
       readonly kind: 'reached'
       readonly content: Update
@@ -48,7 +50,9 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
       readonly kind: 'timed-out'
       readonly belief: number
       readonly wasPaused: boolean
-      /** Whether the wait began with a stamp, and not with the node's start or its turn to watch the member. */
+      /**
+       * Whether the timeout counted from a stamp, and not from when the node started or began to monitor the member.
+       */
       readonly isSinceStamp: boolean
     }
 )
@@ -60,7 +64,7 @@ interface Source {
   readonly entries: readonly EntryChange[]
 }
 
-/** The rounds to search for a message. One that was longer on its way is still drawn, but not followed further. */
+/** How far back to search for the sending of a message. An older one is still drawn, but not traced further. */
 const MAX_ROUNDS_BACK = 12
 const MAX_CAUSES = 5
 
@@ -70,13 +74,13 @@ export function causesOf(run: Run, observer: number, member: number): Cause[] {
   const entry = source.entries[observer]
   if (!entry) return []
   const isAccusing = isSuspectedOrFailed(entry.belief)
-  const own = isAccusing ? causesOfAccusation(source, entry) : causesOfTrust(source, entry)
+  const own = isAccusing ? causesOfAccusation(source, entry) : causesOfLiveBelief(source, entry)
   if (isAccusing && own.length === 0) return []
   const stop = stopOf(source, own, isAccusing)
   const all = sort([...(stop ? [stop] : []), ...own], ({ tick }) => tick)
-  // A belief that is no verdict has one more sentence, about what is still open.
-  const room = isFailed(entry.belief) ? MAX_CAUSES : MAX_CAUSES - 1
-  return all.length > room ? all.filter(({ kind }) => kind !== 'lost') : all
+  // Unless the belief is a verdict, reserve one sentence for what the observer is waiting for.
+  const maxCauses = isFailed(entry.belief) ? MAX_CAUSES : MAX_CAUSES - 1
+  return all.length > maxCauses ? all.filter(({ kind }) => kind !== 'lost') : all
 }
 
 /** Whether a node times a member out by itself, as opposed to probing it or waiting to be told. */
@@ -85,12 +89,13 @@ export function watches(run: Run, observer: number, member: number): boolean {
   return presenterFor(protocol).watches?.({ run, frame }, observer, member) ?? hasMeaningfulAge(protocol)
 }
 
-function causesOfTrust(source: Source, entry: EntryChange): Cause[] {
+/** Explains why a node lists the member as alive: by its latest stamp, or by the update that cleared an accusation. */
+function causesOfLiveBelief(source: Source, entry: EntryChange): Cause[] {
   const { run, member } = source
   if (entry.belief !== LIVE) return []
   if (watches(run, entry.node, member))
     return isFromBeforeWatching(run, entry, run.frame.tick) ? [] : causesOfStamp(source, entry)
-  // A refutation does not explain why a member that has stopped since is still listed.
+  // Report the revival only while the member runs. It does not explain why a stopped member is still listed.
   const revival = findChange(entry, (_, previous) => previous.belief !== LIVE)
   const isRevival = revival?.message && isSuspectedOrFailed(revival.previous?.belief ?? LIVE)
   if (!revival || !isRevival || !isRunning(run.frame, member) || run.schedule.scenario.code) return []
@@ -102,9 +107,9 @@ function causesOfTrust(source: Source, entry: EntryChange): Cause[] {
   return hasRefuted
     ? [
         { kind: 'refuted', tick: origin.tick, node: member, hops: hops.slice(0, 1) },
-        arrival(source, revival, hops, 1),
+        arrivalCause(source, revival, hops, 1),
       ]
-    : [arrival(source, revival, hops, 0)]
+    : [arrivalCause(source, revival, hops, 0)]
 }
 
 /** Follows the timestamp or heartbeat of an entry back to the member that wrote it. */
@@ -113,13 +118,14 @@ function causesOfStamp(source: Source, entry: EntryChange): Cause[] {
   const taken = findChange(entry, (_, previous) => previous.stamp !== stamp)
   if (!taken?.message || stamp === ABSENT) return []
   const { hops, origin } = followBack(source, taken, 'stamp', (change) => change.stamp === stamp)
-  if (origin?.node !== source.member) return [arrival(source, taken, hops, 0)]
+  if (origin?.node !== source.member) return [arrivalCause(source, taken, hops, 0)]
   return [
     { kind: 'wrote', tick: origin.tick, node: origin.node, hops: hops.slice(0, 1) },
-    arrival(source, taken, hops, 1),
+    arrivalCause(source, taken, hops, 1),
   ]
 }
 
+/** Explains why a node suspects the member or holds a verdict on it. */
 function causesOfAccusation(source: Source, entry: EntryChange): Cause[] {
   const { run, member } = source
   // A suspicion of a later incarnation replaces the first.
@@ -135,26 +141,26 @@ function causesOfAccusation(source: Source, entry: EntryChange): Cause[] {
   if (!onset.message || isOwnCount(run, onset)) return causesOfDecision(source, onset, true)
 
   const hasLeft = isFailed(belief) && mayHaveSaidGoodbye({ run, frame: run.frame }, member)
-  const verdict = hasLeft ? 'gone' : 'failed'
-  const content = belief === SUSPECT ? 'suspect' : verdict
+  const failedContent = hasLeft ? 'gone' : 'failed'
+  const content = belief === SUSPECT ? 'suspect' : failedContent
   const { hops, origin } = followBack(source, onset, content, isSame)
   if (hasLeft && hops[0]?.from === member) {
     const leave = outagesAt(run.trace, run.frame.tick).findLast((outage) => outage.node === member)
     if (leave && leave.tick <= tick)
       return [
         { kind: 'said-goodbye', tick: leave.tick, node: member, hops: hops.slice(0, 1) },
-        arrival(source, onset, hops, 1),
+        arrivalCause(source, onset, hops, 1),
       ]
   }
   const decision = origin ? causesOfDecision(source, origin, false) : []
-  const told = arrival(source, onset, hops, 0)
-  // The node that decided is no relay.
-  return [...decision, decision.length > 0 ? { ...told, through: told.through.slice(1) } : told]
+  const received = arrivalCause(source, onset, hops, 0)
+  // The first sender is the node that made the decision, so do not list it as a relay too.
+  return [...decision, decision.length > 0 ? { ...received, through: received.through.slice(1) } : received]
 }
 
 /**
- * Explains a belief that a node reached by itself. Only the observer's own is followed further back, so that the rest of
- * a path carries a single update.
+ * Explains a belief that a node reached by itself, and not from a message's update. The stamp or suspicion before it
+ * is traced only if `isObserver`, so that a path follows a single update.
  */
 function causesOfDecision(source: Source, change: EntryChange, isObserver: boolean): Cause[] {
   const { run, member } = source
@@ -167,19 +173,22 @@ function causesOfDecision(source: Source, change: EntryChange, isObserver: boole
       return [...(isObserver ? causesOfAccusation(source, previous) : []), { ...decision, kind: 'unrefuted' }]
     return causesOfProbe(run, member, change)
   }
-  const hindrance = pauseBefore(run, change) ?? restartBefore(run, change) ?? lossBefore(source, change)
-  const wasPaused = hindrance?.kind === 'resumed'
-  const hasStamp = previous.stamp !== ABSENT && hindrance?.kind !== 'restarted'
+  const obstacle = pauseBefore(run, change) ?? restartBefore(run, change) ?? lossBefore(source, change)
+  const wasPaused = obstacle?.kind === 'resumed'
+  const hasStamp = previous.stamp !== ABSENT && obstacle?.kind !== 'restarted'
   const isSinceStamp = hasStamp && (wasPaused || !isFromBeforeWatching(run, previous, tick))
   const showsStamp = isObserver && isSinceStamp && run.protocol.stamp !== 'incarnation'
   return [
     ...(showsStamp ? causesOfStamp(source, previous) : []),
-    ...(hindrance ? [hindrance] : []),
+    ...(obstacle ? [obstacle] : []),
     { ...decision, kind: 'timed-out', wasPaused, isSinceStamp },
   ]
 }
 
-/** In a ring, a node that takes over watching a member starts a new timer, so an older heartbeat explains nothing. */
+/**
+ * Whether the entry's heartbeat is too old to have started the node's current timer. In a ring, a node starts a new
+ * timer when it begins to monitor a member.
+ */
 function isFromBeforeWatching({ protocol, schedule }: Run, entry: EntryChange, tick: number): boolean {
   const { tFailMs, roundMs } = schedule.scenario.params
   const clock = schedule.monotonicOf(entry.node)
@@ -188,8 +197,8 @@ function isFromBeforeWatching({ protocol, schedule }: Run, entry: EntryChange, t
 }
 
 /**
- * Follows an update from the change that it caused, sender by sender. `origin` is the change in which a node came by
- * the update without being told; it is missing if the trace does not lead that far.
+ * Traces an update back from the change that it caused, sender by sender. `origin` is the change that created the
+ * update; undefined if the trace does not lead that far.
  */
 function followBack(
   { run, member, entries }: Source,
@@ -203,13 +212,17 @@ function followBack(
     const { from, seq }: Pick<Hop, 'from' | 'seq'> = change.message
     const flight = flightOf(run, change)
     hops.unshift({ from, to: change.node, seq, kind: flight?.kind, content, isLost: false })
-    change = flight || from === member ? takenBySender(entries[from], change, flight, holdsUpdate) : undefined
+    change =
+      flight || from === member ? changeAtSender(entries[from], change, flight, holdsUpdate) : undefined
   }
   return { hops, origin: change }
 }
 
-/** Returns the change with which a message's sender had come by the update; undefined if it did not hold that. */
-function takenBySender(
+/**
+ * Returns the change in which a message's sender got the update; undefined if it did not hold the update when it
+ * sent.
+ */
+function changeAtSender(
   sender: EntryChange | undefined,
   delivery: EntryChange,
   flight: InFlightMessage | undefined,
@@ -228,8 +241,8 @@ function takenBySender(
   return findChange(held, (_, previous) => !holdsUpdate(previous))
 }
 
-/** The arrival of an update. It names the hops from `first` on, because the cause before it may have named one. */
-function arrival(
+/** Builds the `reached` cause of an update. `first` is 1 if the previous cause has already mentioned the first hop. */
+function arrivalCause(
   { member }: Source,
   { tick, node }: EntryChange,
   hops: readonly Hop[],
@@ -243,6 +256,7 @@ function arrival(
   return { kind: 'reached', tick, node, content, from, through, hops: hops.slice(first) }
 }
 
+/** Finds the message that caused a change; undefined if it is too old, or its round is evicted or flooded. */
 function flightOf({ trace }: Run, { tick, message }: EntryChange): InFlightMessage | undefined {
   const last = Math.floor(tick / trace.ticksPerRound)
   for (const round of range(last, Math.max(-1, last - MAX_ROUNDS_BACK), -1)) {
@@ -262,7 +276,7 @@ export function causesOfProbe(run: Run, member: number, change: EntryChange): Ca
   const probe = cause === 'wake' && request !== undefined ? happeningOf(run, change)?.failedProbe : undefined
   if (probe?.target !== member) return []
   const isLost = ({ loss }: InFlightMessage): boolean => loss !== null && loss.reason !== GONE
-  // Of the replies, only a lost one is part of the failure.
+  // Show the messages that had ended by the failure. Skip nacks, and acks that were not lost.
   const shown = probe.flights.filter((flight) => {
     const endTick = flight.loss?.tick ?? dueAt(flight, tick)
     return endTick <= tick && flight.kind !== nack && (flight.kind !== ack || isLost(flight))
@@ -270,7 +284,7 @@ export function causesOfProbe(run: Run, member: number, change: EntryChange): Ca
   const hopsWith = (content: Hop['content'], isPart: (flight: InFlightMessage) => boolean): Hop[] =>
     shown.filter(isPart).map((flight) => ({ ...messageOf(flight), content, isLost: isLost(flight) }))
 
-  // memberlist pings again over a stream, which would lie on the first ping.
+  // Skip memberlist's second ping over a stream, whose arrow would cover the first ping's.
   const ping = probe.flights[0] as InFlightMessage
   const direct = hopsWith('probe', (flight) => {
     const isDirectAck =
@@ -293,14 +307,17 @@ function messageOf({ from, to, seq, kind }: InFlightMessage) {
   return { from, to, seq, kind }
 }
 
-/** A node that resumes runs its timers before it reads the messages that have waited. */
+/**
+ * Returns the node's resumption, if it is in the tick of the change. A node that resumes runs its timers before it
+ * reads its queued messages, so it may time out a healthy member.
+ */
 function pauseBefore({ trace, frame }: Run, { node, tick }: EntryChange): Cause | undefined {
   const isEnding = (outage: Outage): boolean =>
     outage.node === node && outage.kind === 'pause' && outage.endTick === tick
   return outagesAt(trace, frame.tick).some(isEnding) ? { kind: 'resumed', tick, node, hops: [] } : undefined
 }
 
-/** Returns a node's restart, if it has taken no stamp between that and a timeout. */
+/** Returns the node's restart, if the node received no stamp between the restart and the timeout. */
 function restartBefore({ trace, frame }: Run, { node, tick, previous }: EntryChange): Cause | undefined {
   const restartTick = outagesAt(trace, frame.tick).findLast(
     (outage) => outage.node === node && outage.kind !== 'pause' && (outage.endTick ?? Infinity) <= tick,
@@ -339,7 +356,10 @@ function lossBefore({ run, member, entries }: Source, timeout: EntryChange): Cau
   return { kind: 'lost', tick: flight.sentTick, node: flight.from, hops: [hop] }
 }
 
-/** Returns the member's outage if it still lasts, or else if it is behind an accusation. None begins after a verdict. */
+/**
+ * Returns the member's outage as a cause, if it still lasts or it explains the accusation. An outage that began after
+ * the accusation is ignored.
+ */
 function stopOf({ run, member }: Source, causes: readonly Cause[], isAccusing: boolean): Cause | undefined {
   const { trace, frame, protocol } = run
   const [first, last] = [causes[0], causes.at(-1)]
@@ -349,18 +369,21 @@ function stopOf({ run, member }: Source, causes: readonly Cause[], isAccusing: b
       node === member && kind !== 'absence' && (!isAccusing || tick <= (last?.tick ?? 0)),
   )
   if (!outage) return undefined
-  const isBehindIt = isAccusing && (outage.endTick ?? 0) > (first?.tick ?? 0)
-  if (outage.endTick !== null && !isBehindIt) return undefined
+  const explainsAccusation = isAccusing && (outage.endTick ?? 0) > (first?.tick ?? 0)
+  if (outage.endTick !== null && !explainsAccusation) return undefined
   const isWrittenBefore =
     protocol.stamp === 'timestamp' && first?.kind === 'wrote' && first.tick < outage.tick
   const sinceTick = isWrittenBefore ? first.tick : null
   return { kind: 'stopped', tick: outage.tick, node: member, outage, sinceTick, hops: [] }
 }
 
-/** Whether a node reached its verdict by counting reports. The last report's sender may only have had a suspicion. */
+/**
+ * Whether a node reached its verdict by counting failure reports, as in Redis Cluster. The message that completed the
+ * count is then not the verdict's source, because its sender may only have suspected the member.
+ */
 export function isOwnCount(run: Run, change: EntryChange): boolean {
-  const hasConvicted = change.previous?.belief === SUSPECT && isFailed(change.belief)
-  if (!presenterFor(run.protocol).countsReports || !hasConvicted) return false
+  const becameFailed = change.previous?.belief === SUSPECT && isFailed(change.belief)
+  if (!presenterFor(run.protocol).countsReports || !becameFailed) return false
   const kind = happeningOf(run, change)?.flight?.kind
   return run.protocol.messageKinds[kind ?? -1]?.name !== 'fail'
 }

@@ -1,4 +1,4 @@
-/** Words the causes of one node's belief as numbered sentences, and puts the same numbers on their messages. */
+/** Turns the causes of one node's belief into numbered sentences, and gives their messages the same numbers. */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { isFailed, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
@@ -11,16 +11,16 @@ import { type Cause, causesOf, watches } from './path.ts'
 
 export interface Sentence {
   readonly text: string
-  /** When it happened; null for the sentence about what is still open. */
+  /** When the cause happened; null for a closing sentence about the present. */
   readonly time: string | null
-  /** The hop that bears its number, if it names any. */
+  /** The message that is labelled with this sentence's number; null if the sentence mentions none. */
   readonly hop: NumberedHop | null
 }
 
 export interface Why {
-  /** Names the observer once. */
+  /** Names the observer, the member and the belief. */
   readonly heading: string
-  /** In order of time. The last one names what decided, or what is still open. */
+  /** In order of time. The last one gives the deciding cause, or says what the observer is waiting for. */
   readonly sentences: readonly Sentence[]
 }
 
@@ -31,7 +31,7 @@ interface Source {
   readonly member: number
 }
 
-/** Returns all hops in order. Each cause's number is on the last hop that it names. */
+/** Returns each cause's hops. The causes that have hops are numbered from 1, and the number goes on their last hop. */
 export function numberedHops(causes: readonly Cause[]): NumberedHop[][] {
   let count = 0
   return causes.map(({ hops }) => {
@@ -40,6 +40,7 @@ export function numberedHops(causes: readonly Cause[]): NumberedHop[][] {
   })
 }
 
+/** Returns the explanation of an observer's belief about a member at the drawn position. */
 export function readWhy(run: Run, lists: MemberLists, observer: number, member: number, t: Messages): Why {
   const source = { run, t, observer, member }
   const belief = lists.belief(observer, member)
@@ -146,7 +147,7 @@ function describeTimeout({ run, t, member }: Source, cause: Cause & { kind: 'tim
 /** A shorter time would be rounded to "0.00 s". */
 const MIN_SHOWN_MS = 5
 
-/** Says what is still open, or that the trace does not show the cause. */
+/** Says what the observer is waiting for, or that the trace does not show the cause of its verdict. */
 function describePresent({ run, t, observer, member }: Source, lists: MemberLists): string {
   const { open } = t.why
   const { protocol, schedule } = run

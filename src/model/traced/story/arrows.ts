@@ -1,4 +1,4 @@
-/** Finds the messages that concern one member: those with news of it, its probes, and those lost to or from it. */
+/** Finds the messages that concern one member: updates about it, probes of it, and lost messages to or from it. */
 import { type Happening, happeningsOf, type StepSource } from '../../../session/steps/happenings.ts'
 import { stepListener } from '../../../sim/trace/position.ts'
 import { readEvents } from '../../../sim/trace/reader.ts'
@@ -13,11 +13,11 @@ export function arrowKey({ from, seq }: Pick<Arrow, 'from' | 'seq'>): string {
   return `${from} ${seq}`
 }
 
-/** Returns the arrows that end in some rounds. */
+/** Returns the arrows about a member that end in a span of rounds. */
 export function arrowsAbout(source: StepSource, member: number, { from, to }: RoundSpan): Arrow[] {
   const arrows = new Map<string, Arrow>()
   for (let round = from; round < to; round++)
-    // A message that waits at a paused node ends where it arrives, unless it is news when it is read.
+    // A message queued at a paused node occurs twice. End its arrow at the arrival, unless reading it changed an entry.
     for (const arrow of arrowsInRound(source, member, round))
       if (arrow.role === 'news' || !arrows.has(arrowKey(arrow))) arrows.set(arrowKey(arrow), arrow)
   return [...arrows.values()]
@@ -70,7 +70,10 @@ function arrowRole({ protocol }: StepSource, happening: Happening, member: numbe
   return !part && kind === 'deliver' && from === member && isAck ? 'news' : undefined
 }
 
-/** Returns null for a timer, and for a message whose sending is no longer in memory. */
+/**
+ * Returns the arrow of a happening's message; null for a timer, or if the round in which it was sent has been
+ * evicted.
+ */
 export function arrowOf({ protocol }: StepSource, happening: Happening): Arrow | null {
   if (!happening.flight || happening.from < 0) return null
   const { from, to, seq, kind, sentTick, isStream } = happening.flight

@@ -1,4 +1,7 @@
-/** Works out which stretch of time a verdict's timer measured. Where the trace does not prove it, there is no bracket. */
+/**
+ * Builds the diagram's brackets, which mark the time that a timer measured before a suspicion or a verdict. If the
+ * trace does not establish when the timer started, there is no bracket.
+ */
 import type { Messages } from '../../../locales/index.ts'
 import { msPerTick } from '../../../session/comparison/comparison.ts'
 import type { Run } from '../../../session/session.ts'
@@ -59,7 +62,7 @@ export function failedProbeOf(run: Run, member: number, { tick, position }: Entr
 
 const frameAt = createFrameReader()
 
-/** Returns the whole length of a suspicion's timer that is running at the start of a tick. */
+/** Returns the bracket of a suspicion timer that is running at the start of a tick, from its start to its deadline. */
 export function pendingBracket(
   run: Run,
   t: Messages,
@@ -67,7 +70,7 @@ export function pendingBracket(
   tick: number,
   isStopped: boolean,
 ): Bracket | null {
-  // The timer is fetched anew for each round, so it would flicker.
+  // Hide a running timer during playback. It is fetched again for each round, so it would flicker.
   if (!isStopped && run.player.store.get().playing) return null
   const frame = frameAt(run.trace, tick)
   if (frame.beliefs[observer * frame.nodes + subject] !== SUSPECT) return null
@@ -99,7 +102,10 @@ function elapsedSince(
   }
 }
 
-/** T_fail and T_cleanup count from when the observer's clock read the timestamp, or from when a counter arrived. */
+/**
+ * Returns the bracket of T_fail or T_cleanup. With timestamps, it starts when the observer's clock equalled the
+ * timestamp. With heartbeat counters, it starts when the counter arrived.
+ */
 function timeoutBracket(run: Run, t: Messages, expiry: Expiry): Bracket | null {
   const { protocol, schedule } = run
   const { node, tick, belief, previous } = expiry
@@ -121,7 +127,7 @@ function timeoutBracket(run: Run, t: Messages, expiry: Expiry): Bracket | null {
   const clock = schedule.clockOf(node)
   const fromTick = tick - (clock.at(tick) - previous.stamp) / tickMs
   const toTick = fromTick + limitMs / tickMs
-  // If the clock jumped or drifted meanwhile, the timeout is not that long on the axis.
+  // If the clock has jumped or drifted since, the bracket's length in real time would be wrong.
   const isSteady = fromTick >= 0 && Math.abs(clock.at(Math.round(fromTick)) - previous.stamp) < tickMs
   const describe = clock.at(tick) === clockAt(tick, params) ? brackets.timestamp : brackets.skewed
   if (!isSteady || toTick > tick) return null

@@ -1,4 +1,4 @@
-/** Lists the lasting faults that may explain a story. Kills and pauses are part of the lanes themselves. */
+/** Lists the lasting faults to draw in the space–time diagram. Kills and pauses are drawn on the lanes instead. */
 import { range } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
@@ -11,7 +11,7 @@ import type { FaultSpan } from '../../history.ts'
 /** A longer list of names is harder to read than the fault's own label, which has ranges. */
 const MAX_NAMED = 6
 
-/** Returns the faults that touch any of `lanes`, or with null any node, in the order in which they begin. */
+/** Returns the faults that affect any of `lanes` (any node, if null), in the order in which they begin. */
 export function faultSpans(run: Run, t: Messages, lanes: readonly number[] | null): FaultSpan[] {
   const shown = lanes ?? range(run.trace.nodes)
   return run.schedule.activeFaults.filter(isLasting).flatMap((active) => {

@@ -1,4 +1,4 @@
-/** Words what each node holds and believes about a member, and what happens to the processes. */
+/** Builds the labels on the lanes: each node's stamp and belief for a member, and its starts, stops and pauses. */
 
 import { bisectRight, groups } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
@@ -18,7 +18,7 @@ import { exitReasonKey } from '../../simulated/actual-state.ts'
 import { isExpiry } from './brackets.ts'
 import { storyOptions } from './options.ts'
 
-/** Whether an observer's belief about a member is wrong during a tick. One that a restart has outdated is not. */
+/** Whether an observer's belief is a false positive during a tick. A verdict that a restart has outdated is not one. */
 export function isWrongAt(
   { trace }: Run,
   observer: number,
@@ -30,8 +30,9 @@ export function isWrongAt(
   return !wasOutOfDate(trace, observer, member, tick)
 }
 
+/** Returns the labels for the changes of each node's entry for the member. */
 export function entryNotes(run: Run, t: Messages, member: number, changes: readonly EntryChange[]): Note[] {
-  const { notes: words } = t.spaceTime
+  const { notes: labels } = t.spaceTime
   const { stampText, stateText } = readMemberLists(run, t)
   const hasStamps = showsStamps(run.protocol)
   const isIncarnation = run.protocol.stamp === 'incarnation'
@@ -41,27 +42,27 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
     [...new Set(changes.map(({ stamp }) => stamp))].map((stamp) => [stamp, stampText(stamp)]),
   )
 
-  const verdictOf = ({ node, tick, belief }: EntryChange): Pick<Note, 'belief' | 'isWrong' | 'texts'> => {
+  const accusationOf = ({ node, tick, belief }: EntryChange): Pick<Note, 'belief' | 'isWrong' | 'texts'> => {
     const state = stateText(belief)
     if (!isWrongAt(run, node, member, belief, tick))
-      return { belief, texts: [words.belief(member, state), state] }
+      return { belief, texts: [labels.belief(member, state), state] }
     const wrongly = t.verdicts.label(state)
-    return { belief, isWrong: true, texts: [words.belief(member, wrongly), wrongly, state] }
+    return { belief, isWrong: true, texts: [labels.belief(member, wrongly), wrongly, state] }
   }
   const notesOf = (change: EntryChange): Note[] => {
     const { node, tick, position, stamp, belief, previous, cause } = change
     const value = hasStamps && stamp !== ABSENT ? (values.get(stamp) as string) : null
     const at = { node, tick, position, value, isChange: previous !== null }
     if (isSuspectedOrFailed(belief) && node !== member && belief !== previous?.belief)
-      return [{ ...at, kind: 'verdict', ...verdictOf(change) }]
+      return [{ ...at, kind: 'verdict', ...accusationOf(change) }]
     if (belief === LIVE && previous && isSuspectedOrFailed(previous.belief))
       return [
         {
           ...at,
           kind: 'turn',
           texts: [
-            words.aliveAgain(value && isIncarnation ? `#${value}` : value),
-            words.aliveAgain(null),
+            labels.aliveAgain(value && isIncarnation ? `#${value}` : value),
+            labels.aliveAgain(null),
             value ?? stateText(LIVE),
           ],
         },
@@ -71,7 +72,7 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
         ? [{ ...at, kind: 'value', texts: [stateText(LIVE)] }]
         : []
     if (isIncarnation && node === member && cause === 'deliver')
-      return [{ ...at, kind: 'turn', texts: words.refutes(value) }]
+      return [{ ...at, kind: 'turn', texts: labels.refutes(value) }]
     const texts = isIncarnation ? [t.picture.incarnation(stateText(belief), value), `#${value}`] : [value]
     return [{ ...at, kind: expired.has(change) && !isIncarnation ? 'evidence' : 'value', texts }]
   }
@@ -84,17 +85,17 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
       value,
       isChange: true,
       kind: 'turn',
-      texts: words.heardLast(value),
+      texts: labels.heardLast(value),
     }
   })
   const notes = changes.flatMap(notesOf)
   if (!storyOptions(run).omit?.includes('values')) return [...notes, ...lastHeard]
-  // Without its numbers, a lane still says what its line means.
+  // The stamps are omitted, so label only the start of each observer's lane, with its belief.
   return notes.flatMap((note) => {
     if (note.kind !== 'value') return note
     return note.isChange || note.node === member
       ? []
-      : { ...note, value: null, texts: [words.belief(member, stateText(LIVE))] }
+      : { ...note, value: null, texts: [labels.belief(member, stateText(LIVE))] }
   })
 }
 
@@ -118,8 +119,16 @@ export function detectionNotes(
   )
 }
 
-/** Words the turns of a race. Its key does not explain incarnation numbers, so only the refutation quotes one. */
-export function raceNotes(run: Run, t: Messages, member: number, turns: readonly EntryChange[]): Note[] {
+/**
+ * Returns the labels for the key changes of a suspicion race. Only the refutation shows an incarnation number,
+ * because the race's legend does not explain them.
+ */
+export function suspicionRaceNotes(
+  run: Run,
+  t: Messages,
+  member: number,
+  keyChanges: readonly EntryChange[],
+): Note[] {
   const { race, notes } = t.spaceTime
   const { stateText } = readMemberLists(run, t)
   const textsOf = ({ node, belief, isWrong, value, texts }: Note): readonly string[] => {
@@ -128,24 +137,27 @@ export function raceNotes(run: Run, t: Messages, member: number, turns: readonly
     if (belief !== SUSPECT) return texts
     return [isWrong ? race.wronglySuspects(member) : race.suspects(member), stateText(belief)]
   }
-  return entryNotes(run, t, member, turns)
+  return entryNotes(run, t, member, keyChanges)
     .filter(({ kind }) => kind !== 'value')
     .map((note) => ({ ...note, isRace: true, texts: textsOf(note) }))
 }
 
-/** Returns the last arrivals of news of a member that is down. They are known to be the last only at the verdict. */
+/**
+ * Returns the last deliveries of a new stamp of a member that is down. Each takes the position of the first verdict,
+ * because only then is it known to be the last.
+ */
 export function lastToHear(
   { protocol, trace, events }: Run,
   member: number,
   changes: readonly EntryChange[],
 ): EntryChange[] {
   if (!hasMeaningfulAge(protocol)) return []
-  // A restart of the member begins another story.
+  // Treat each of the member's processes separately.
   const starts = events.flatMap((event) => (event.kind === 'up' && event.node === member ? event.tick : []))
-  return groups(changes, ({ tick }) => bisectRight(starts, tick)).flatMap(([, story]) => {
-    const arrivals = story.filter((change) => change.cause === 'deliver' && !changesBelief(change))
+  return groups(changes, ({ tick }) => bisectRight(starts, tick)).flatMap(([, ofProcess]) => {
+    const arrivals = ofProcess.filter((change) => change.cause === 'deliver' && !changesBelief(change))
     const lastTick = arrivals.at(-1)?.tick ?? Infinity
-    const verdict = story.find(
+    const verdict = ofProcess.find(
       (change) => isExpiry(change) && truthDuring(trace, member, change.tick) === 'down',
     )
     if (!verdict || verdict.tick < lastTick) return []
@@ -154,22 +166,23 @@ export function lastToHear(
   })
 }
 
-/** If more nodes hear at the same moment, none of them stands out. */
+/** If more nodes than this get the last stamp in the same tick, none of them is labelled. */
 const MAX_TIED = 3
 
+/** Returns the labels for nodes that start, stop, pause or resume. */
 export function processNotes({ events }: Run, t: Messages): Note[] {
-  const { notes: words } = t.spaceTime
+  const { notes: labels } = t.spaceTime
   return events.flatMap((event): Note[] => {
     const { tick } = event
     const note = (node: number, kind: Note['kind'], text: string): Note[] => [
       { node, tick, position: tick + FIRST_ACT, isChange: true, kind, texts: [text] },
     ]
     if (event.kind === 'down') return note(event.node, 'stop', t.ends[exitReasonKey(event.reason)])
-    if (event.kind === 'froze') return note(event.node, 'process', words.paused)
-    if (event.kind === 'resumed') return note(event.node, 'process', words.resumed)
-    return event.kind === 'up' && tick > 0 ? note(event.node, 'process', words.started) : []
+    if (event.kind === 'froze') return note(event.node, 'process', labels.paused)
+    if (event.kind === 'resumed') return note(event.node, 'process', labels.resumed)
+    return event.kind === 'up' && tick > 0 ? note(event.node, 'process', labels.started) : []
   })
 }
 
-/** Faults come first in their tick, so they are shown as soon as it has begun. */
+/** An offset in ticks. Faults come first in their tick, so their labels appear as soon as the tick has begun. */
 const FIRST_ACT = 1e-6

@@ -1,4 +1,4 @@
-/** Reads from the view state whose story is told, and over which time. */
+/** Reads from the view state which member, observer and time range the space–time diagram shows. */
 import { msPerTick } from '../../../session/comparison/comparison.ts'
 import type { Run } from '../../../session/session.ts'
 import { followedIn } from '../../../session/topic/followed.ts'
@@ -14,13 +14,13 @@ export function storyOptions(run: Run): StoryOptions {
   return run.viewState.get().story ?? NO_OPTIONS
 }
 
-/** The member whose story is told; null if the nodes hold nothing about members, and no update is followed. */
+/** Returns the member that the diagram is about; null if the protocol detects no failures and no update is followed. */
 export function storyMember(run: Run): number | null {
   const { kind, member } = topicOf(run)
   return kind === 'update' || detectsFailures(run.protocol) ? member : null
 }
 
-/** Null if the story is about all observers, as that of a followed update always is. */
+/** Returns the observer and the member, if the diagram is limited to one observer. Null while an update is followed. */
 export function storyPair(run: Run): Pair | null {
   const { observer } = storyOptions(run)
   const subject = followedIn(run) ? null : storyMember(run)
@@ -28,13 +28,13 @@ export function storyPair(run: Run): Pair | null {
   return observer !== subject && observer < run.trace.nodes ? { observer, subject } : null
 }
 
-/** The longest range. Reading a round takes longer the more nodes there are. */
+/** Returns the longest range to show. It is shorter in a larger cluster, whose rounds take longer to read. */
 export function maxRounds(run: Run): number {
-  // A range that follows the cursor is read again as it moves, and a fixed one is not.
+  // A fixed range may be longer, because it is not read again whenever the cursor moves.
   return Math.floor(clamp(4096 / run.trace.nodes, 64, storyOptions(run).rangeMs ? 480 : 240))
 }
 
-/** The range that a link or a question has fixed, if any. */
+/** Returns the range that a link or a question has fixed, if any. */
 export function fixedRange(run: Run): TickRange | null {
   const { rangeMs } = storyOptions(run)
   if (!rangeMs) return null

@@ -5,20 +5,22 @@ import { truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import { observerInStep } from '../../simulated/current-step.ts'
 import { maxRounds, storyMember } from './options.ts'
-import type { Race } from './race.ts'
 import type { TracedSpotlight } from './spotlight.ts'
+import type { SuspicionRace } from './suspicion-race.ts'
 
 /** About the width that a round needs for its labels. */
 const ROUND_PX = 80
 const MIN_ROUNDS = 4
-/** How long after its last verdict a failure stays in view. */
+/** How many rounds a failure stays in view after its last suspicion or verdict. */
 const LINGER_ROUNDS = 32
 /** The room after the cursor, for the label of what has just happened. */
 const LABEL_PX = 70
 const SILENCE_ROUNDS = 64
 const SILENCE_PAGE_ROUNDS = 8
 
-/** The range pages along with the cursor, but stretches to keep the start of a failure in view. */
+/**
+ * Returns the default range. It follows the cursor a page at a time, and stretches to keep a failure's start in view.
+ */
 export function defaultRounds(run: Run, spotlight: TracedSpotlight, width: number): RoundSpan {
   const { ticksPerRound } = run.trace
   const now = (spotlight.step?.position ?? run.shownTick) / ticksPerRound
@@ -27,21 +29,28 @@ export function defaultRounds(run: Run, spotlight: TracedSpotlight, width: numbe
   const page = Math.ceil(fitting / 4)
   const paged = Math.max(0, Math.ceil((now - fitting * usable) / page) * page)
 
-  const starts = storyTicks(run, spotlight, paged * ticksPerRound)
+  const starts = ticksToKeepInView(run, spotlight, paged * ticksPerRound)
     .map((tick) => Math.max(0, Math.ceil(tick / ticksPerRound) - 1))
     .filter((round) => now - round < maxRounds(run) * usable)
-  const sendings = spotlight.step?.arrows.map(({ sentTick }) => Math.floor(sentTick / ticksPerRound)) ?? []
+  const sendRounds = spotlight.step?.arrows.map(({ sentTick }) => Math.floor(sentTick / ticksPerRound)) ?? []
   const earliest = Math.ceil(now - maxRounds(run) * usable)
-  const from = Math.max(earliest, Math.min(...(starts.length > 0 ? starts : [paged]), ...sendings))
+  const from = Math.max(earliest, Math.min(...(starts.length > 0 ? starts : [paged]), ...sendRounds))
   if (from === paged && paged > 0 && starts.length === 0) return { from, to: from + fitting }
-  // It grows in steps, so that the picture seldom moves.
+  // Grow the span in steps, so that the diagram seldom rescales.
   let span = spotlight.step ? MIN_ROUNDS / 2 : MIN_ROUNDS
   while (span * usable < now - from) span = Math.ceil(span * (spotlight.step ? 1.1 : 1.25))
   return { from, to: from + Math.min(span, maxRounds(run)) }
 }
 
-/** A race stays in view until the next one begins. */
-export function raceRounds(run: Run, { fromTick, toTick }: Race, member: number, width: number): RoundSpan {
+/**
+ * Returns the range that shows a whole suspicion race, with margins for labels. It stays until the next race begins.
+ */
+export function raceRounds(
+  run: Run,
+  { fromTick, toTick }: SuspicionRace,
+  member: number,
+  width: number,
+): RoundSpan {
   const earliest = toTick - maxRounds(run) * run.trace.ticksPerRound
   const stops = stopBefore(run, member, fromTick).filter((tick) => tick > earliest)
   const from = Math.min(fromTick, ...stops) / run.trace.ticksPerRound
@@ -50,35 +59,44 @@ export function raceRounds(run: Run, { fromTick, toTick }: Race, member: number,
   return { from: Math.max(0, from - margin / 2), to: from + span + margin }
 }
 
-/** A silence is judged against the many before it, so its range is long. It stays on the detection of a crash. */
-export function silenceRounds(run: Run, { verdictTick }: TracedSpotlight, member: number): RoundSpan {
+/**
+ * Returns the range of the silence chart. It is long, so that a silence can be compared with many earlier ones. It
+ * stops following the cursor once the member's crash has been detected.
+ */
+export function silenceRounds(run: Run, { expiryTick }: TracedSpotlight, member: number): RoundSpan {
   const { trace, frame } = run
   const isDetected =
-    verdictTick !== null && frame.up[member] !== 1 && verdictTick >= (frame.sinceTick[member] as number)
-  const now = (isDetected ? verdictTick : run.shownTick) / trace.ticksPerRound
+    expiryTick !== null && frame.up[member] !== 1 && expiryTick >= (frame.sinceTick[member] as number)
+  const now = (isDetected ? expiryTick : run.shownTick) / trace.ticksPerRound
   const to = Math.max(2, Math.ceil((now + 1) / SILENCE_PAGE_ROUNDS)) * SILENCE_PAGE_ROUNDS
   return { from: Math.max(0, to - SILENCE_ROUNDS), to }
 }
 
-/** Returns when the member stopped, and when the timeouts of the current verdict began. */
-function storyTicks(run: Run, { brackets, verdictTick, step }: TracedSpotlight, pagedTick: number): number[] {
+/**
+ * Returns the ticks to keep in view: when the member stopped, and when the timers behind the current expiry started.
+ */
+function ticksToKeepInView(
+  run: Run,
+  { brackets, expiryTick, step }: TracedSpotlight,
+  pagedTick: number,
+): number[] {
   const member = storyMember(run)
   if (member === null) return []
   const stops = stopBefore(run, member, Math.max(0, Math.ceil(step?.position ?? run.shownTick) - 1))
-  if (verdictTick === null) return stops
-  if (run.shownTick - verdictTick > LINGER_ROUNDS * run.trace.ticksPerRound)
-    return stops.filter((tick) => tick > verdictTick)
-  // False positives can follow each other quickly, and would make a playing picture jump.
-  const isAtRest = !run.player.store.get().playing
+  if (expiryTick === null) return stops
+  if (run.shownTick - expiryTick > LINGER_ROUNDS * run.trace.ticksPerRound)
+    return stops.filter((tick) => tick > expiryTick)
+  // During playback, do not keep a false positive in view. They can be so frequent that the range would keep jumping.
+  const isPlaybackPaused = !run.player.store.get().playing
   const isCurrent =
     stops.length > 0
-      ? stops.every((tick) => tick <= verdictTick)
-      : isAtRest &&
-        (verdictTick >= pagedTick ||
+      ? stops.every((tick) => tick <= expiryTick)
+      : isPlaybackPaused &&
+        (expiryTick >= pagedTick ||
           isInTrouble(run.frame, member) ||
           observerInStep(run, member) !== undefined)
   return isCurrent
-    ? [...stops, ...stopBefore(run, member, verdictTick), ...brackets.map(({ fromTick }) => fromTick)]
+    ? [...stops, ...stopBefore(run, member, expiryTick), ...brackets.map(({ fromTick }) => fromTick)]
     : stops
 }
 

@@ -1,4 +1,7 @@
-/** One pair's line of the age chart, over any range and always in ms, against the timeout. */
+/**
+ * Builds the silence chart: how long one observer has had no update about a member, plotted against the timeout. It
+ * is that pair's line of the age chart, but over any range and always in ms.
+ */
 
 import { extent, nice, range } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
@@ -15,19 +18,23 @@ import type { AgeMeasure } from '../../presenters/presenter.ts'
 import { type AgePoint, ageMeasureOf, linePoints } from '../../simulated/ages.ts'
 import { storyOptions, storyPair } from './options.ts'
 
-/** The top of the axis, in timeouts. There is room for marks above the timeout, and a long silence runs off the top. */
+/**
+ * Bounds for the top of the y axis, in timeouts. They leave room for marks above the timeout, and clip a long
+ * silence.
+ */
 const MIN_TOP = 1.35
 const MAX_TOP = 2.5
-/** The share of the range that a verdict's mark covers. */
-const NEARBY = 0.015
+/** The width of a verdict's mark, as a share of the range. */
+const MARK_WIDTH = 0.015
+/** The most periods for which false positives are counted. Beyond that, the periods are lengthened. */
 const MAX_PERIODS = 12
 
-/** Returns the measure if the story is a pair's silence, and null if it is told on lanes. */
+/** Returns the measure to plot if the diagram is a silence chart; null if it has lanes. */
 export function silenceMeasure(run: Run, t: Messages): AgeMeasure | null {
   return storyPair(run) && !storyOptions(run).lanes ? ageMeasureOf({ run, frame: run.frame, t }) : null
 }
 
-/** Reads the part of a range up to the position `until`. */
+/** Returns the silence chart for a range, up to the position `until`. */
 export function silenceOf(
   run: Run,
   t: Messages,
@@ -63,11 +70,11 @@ export function silenceOf(
   const peakAt = (tick: number): number => {
     const span = spans.findLast((one) => one.fromTick < tick)
     if (!span) return limit
-    const peak = valueAt(observer, span, Math.min(span.untilTick, Math.ceil(tick + NEARBY * spanTicks)))
+    const peak = valueAt(observer, span, Math.min(span.untilTick, Math.ceil(tick + MARK_WIDTH * spanTicks)))
     return Math.max(peak ?? 0, limitOf(span) ?? 0)
   }
   const counts = countsOf(run, fromTick, spanTicks, until)
-  // The pair's count would be read as the cluster's.
+  // Next to the cluster's counts, omit the pair's count, which would be mistaken for their total.
   const tally = counts.length > 0 ? words.marks : tallyOf(run, t, pair, verdicts)
   return {
     points: linePoints({ valueAt }, observer, spans, maxMs, minMs),
@@ -101,20 +108,21 @@ function limitTexts(
     : [ages.timeout, format.exactSeconds(ms)]
 }
 
+/** Returns the summary line: the pair's number of false positives or, if there are none, its time to detect a crash. */
 function tallyOf(run: Run, t: Messages, { observer, subject }: Pair, verdicts: readonly Verdict[]): string {
   const { tally, detected } = t.spaceTime.silence
-  const mistakes = verdicts.filter(({ kind }) => kind === 'false-positive').length
+  const falsePositives = verdicts.filter(({ kind }) => kind === 'false-positive').length
   const detection = verdicts.find(({ kind }) => kind === 'detection')
   const outage = detection && outagesAt(run.trace, detection.tick).findLast(({ node }) => node === subject)
-  if (mistakes > 0 || outage?.kind !== 'crash' || outage.endTick !== null || !detection)
-    return tally(observer, subject, mistakes)
+  if (falsePositives > 0 || outage?.kind !== 'crash' || outage.endTick !== null || !detection)
+    return tally(observer, subject, falsePositives)
   return detected(
     observer,
     detectionFormat(run, t)((detection.tick - outage.tick) * msPerTick(run.schedule.scenario)),
   )
 }
 
-/** Returns the outages of the two nodes, which have no lanes here to show them. */
+/** Returns the outages of the two nodes as fault spans, because the silence chart has no lanes to show them on. */
 export function outageSpans(
   run: Run,
   t: Messages,
@@ -139,7 +147,8 @@ function spansOf({ trace }: Run, { observer, subject }: Pair, fromTick: number, 
   const from = Math.max(0, Math.floor(firstTick / trace.ticksPerRound), trace.heldFrom(to))
   if (from >= to || trace.missing({ from, to }) !== null) return []
   return (silencesOf(trace, subject, from, until)[observer] ?? []).flatMap((span) => {
-    // An entry goes on ageing while its holder is paused, which is why the holder errs when it resumes.
+    // Extend the span over the observer's pause. Its entry keeps ageing, which can cause a false positive when it
+    // resumes.
     const pause = pauses.find(({ tick }) => tick === span.untilTick)
     const untilTick = pause ? endOf(pause) : span.untilTick
     return untilTick < fromTick
@@ -148,6 +157,7 @@ function spansOf({ trace }: Run, { observer, subject }: Pair, fromTick: number, 
   })
 }
 
+/** Returns the whole cluster's false positives in each period of `countMs`; empty if that option is not set. */
 function countsOf(run: Run, fromTick: number, spanTicks: number, until: number): Silence['counts'] {
   const { countMs } = storyOptions(run)
   if (countMs === undefined) return []

@@ -1,4 +1,4 @@
-/** Finds what the diagram points out at the cursor: the step, and the timeout behind the latest verdict. */
+/** Finds what the diagram highlights at the cursor: the step, and the timer behind the latest suspicion or verdict. */
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import { isMessage } from '../../../session/steps/happenings.ts'
@@ -14,17 +14,18 @@ import { arrowOf } from './arrows.ts'
 import { bracketOf, type Expiry, isExpiry } from './brackets.ts'
 import { lastToHear } from './notes.ts'
 import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './options.ts'
-import { type Race, raceOf } from './race.ts'
+import { raceOf, type SuspicionRace } from './suspicion-race.ts'
 
 export interface TracedSpotlight extends Spotlight {
-  /** When the verdict that the brackets explain was reached. */
-  readonly verdictTick: number | null
-  readonly race: Race | null
+  /** The tick of the suspicion or verdict that the brackets explain. */
+  readonly expiryTick: number | null
+  readonly race: SuspicionRace | null
 }
 
+/** Returns a function that reads the current spotlight. It returns the same object until the spotlight changes. */
 export function createSpotlight(run: Run, t: Messages): () => TracedSpotlight {
   const cachedChanges = lastValue<{ changes: EntryChange[]; expiries: Expiry[]; lastHeard: EntryChange[] }>()
-  const cachedRace = lastValue<Race | null>()
+  const cachedRace = lastValue<SuspicionRace | null>()
   const cached = lastValue<TracedSpotlight>()
   return () => {
     const [member, pair, options, fixed] = [
@@ -74,14 +75,17 @@ export function createSpotlight(run: Run, t: Messages): () => TracedSpotlight {
           ? (race?.brackets ?? explained.flatMap((expiry) => bracketOf(run, t, member, expiry) ?? []))
           : [],
         witnesses: [...explained, ...lastHeard].filter(isPast).map(({ node }) => node),
-        verdictTick: explained[0]?.tick ?? null,
+        expiryTick: explained[0]?.tick ?? null,
         race,
       }
     })
   }
 }
 
-/** Returns the verdict that the step makes or ends, or else the latest, and then the suspicion that it came from. */
+/**
+ * Returns the expiry that the step causes or reverts, or else the latest one that is not a removal. If it ended a
+ * suspicion, that suspicion's expiry comes second.
+ */
 function expiriesToExplain(past: readonly Expiry[], step: Step | null, member: number | null): Expiry[] {
   const acting = step?.happenings.findLast(({ changes }) =>
     changes.some((change) => change.member === member),
@@ -89,13 +93,13 @@ function expiriesToExplain(past: readonly Expiry[], step: Step | null, member: n
   const change = acting?.changes.find((each) => each.member === member)
   const own = past.findLast(({ node }) => node === acting?.node)
   const isOwn = own && (own.position === acting?.after || (change?.to === LIVE && own.belief === change.from))
-  const verdict = isOwn ? own : past.findLast(({ belief }) => belief !== REMOVED)
-  if (!verdict) return []
-  const { previous } = verdict
+  const expiry = isOwn ? own : past.findLast(({ belief }) => belief !== REMOVED)
+  if (!expiry) return []
+  const { previous } = expiry
   const suspicion = past.findLast(
     ({ belief, position }) => belief === SUSPECT && position <= previous.position,
   )
-  return suspicion && previous.belief === SUSPECT ? [verdict, suspicion] : [verdict]
+  return suspicion && previous.belief === SUSPECT ? [expiry, suspicion] : [expiry]
 }
 
 function drawnStep(run: Run, t: Messages, { happenings, after }: Step, member: number | null): DrawnStep {

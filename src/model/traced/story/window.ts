@@ -1,4 +1,4 @@
-/** Assembles one member's story over a range of ticks. */
+/** Builds the lanes, arrows and notes of the space–time diagram for a range of ticks. */
 import { sort } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
@@ -13,8 +13,8 @@ import { allArrows, lifetimes, withFollowed } from '../window.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
 import { detectionNotes, entryNotes, isWrongAt, processNotes } from './notes.ts'
 import { storyMember, storyOptions, storyPair } from './options.ts'
-import type { Race } from './race.ts'
 import { silenceMeasure } from './silence.ts'
+import type { SuspicionRace } from './suspicion-race.ts'
 
 /** Returns the round before which every message in a range has arrived. */
 export function lastRound({ trace, schedule }: Run, { fromTick, spanTicks }: TickRange): number {
@@ -24,39 +24,40 @@ export function lastRound({ trace, schedule }: Run, { fromTick, spanTicks }: Tic
   )
 }
 
+/** Returns what concerns the focus member in a range. With `showsAll`, it includes all other messages too. */
 export function storyWindow(
   run: Run,
   t: Messages,
   range: TickRange,
   showsAll: boolean,
-  race: Race | null,
+  race: SuspicionRace | null,
 ): HistoryWindow {
   const { trace, protocol, schedule } = run
   const member = storyMember(run)
   const lanes = lifetimes(trace.firstFrame().up, run.events)
-  const facts = processNotes(run, t)
+  const eventNotes = processNotes(run, t)
   const all =
     showsAll || member === null ? allArrows(trace, range, schedule.flightRounds, protocol.messageKinds) : []
-  if (member === null) return { lanes, arrows: all, notes: facts }
+  if (member === null) return { lanes, arrows: all, notes: eventNotes }
 
   const rounds = { from: Math.floor(range.fromTick / trace.ticksPerRound), to: lastRound(run, range) }
   const changes = detectsFailures(protocol) ? entryChangesOf(trace, member, rounds) : []
   const { omit = [], lanes: chosen, rangeMs } = storyOptions(run)
-  const told = (race?.arrows ?? storyArrows(run, t, member, rounds, changes)).filter(
-    ({ role }) => !role || !omit.includes(PARTS[role]),
+  const memberArrows = (race?.arrows ?? storyArrows(run, t, member, rounds, changes)).filter(
+    ({ role }) => !role || !omit.includes(OMIT_NAMES[role]),
   )
-  const arrows = new Map([...all, ...told].map((arrow) => [arrowKey(arrow), arrow]))
+  const arrows = new Map([...all, ...memberArrows].map((arrow) => [arrowKey(arrow), arrow]))
   const pair = storyPair(run)
-  const isTold = ({ node }: Note): boolean => !pair || node === pair.observer || chosen !== undefined
-  // A fixed range is read without the figures that stand beside a playing run.
-  if (rangeMs && !pair) facts.push(...detectionNotes(run, t, member, changes))
-  const notes = race?.notes ?? entryNotes(run, t, member, changes).filter(isTold)
-  // In a race, the nodes that only pass something on have plain lanes.
+  const isShown = ({ node }: Note): boolean => !pair || node === pair.observer || chosen !== undefined
+  // A fixed range is shown without the panel's figures, so put the detection time in the diagram.
+  if (rangeMs && !pair) eventNotes.push(...detectionNotes(run, t, member, changes))
+  const notes = race?.notes ?? entryNotes(run, t, member, changes).filter(isShown)
+  // In a suspicion race, draw no beliefs on the lanes of nodes that only relay messages.
   const beliefs = race ? changes.filter(({ node }) => notes.some((note) => note.node === node)) : changes
   const window = {
     lanes: withBeliefs(run, lanes, member, beliefs),
     arrows: [...arrows.values()],
-    notes: [...facts, ...notes].sort((a, b) => a.position - b.position),
+    notes: [...eventNotes, ...notes].sort((a, b) => a.position - b.position),
   }
   const followed = followedIn(run)
   if (!followed) return window
@@ -66,8 +67,8 @@ export function storyWindow(
   )
 }
 
-/** The name under which a story can omit the arrows of each role. */
-const PARTS = { news: 'news', probe: 'probes', loss: 'losses' } as const
+/** Maps an arrow's role to its name in the `omit` option. */
+const OMIT_NAMES = { news: 'news', probe: 'probes', loss: 'losses' } as const
 
 function storyArrows(
   run: Run,
@@ -79,7 +80,7 @@ function storyArrows(
   if (silenceMeasure(run, t)) return []
   const arrows = withoutLateProbes(arrowsAbout(run, member, rounds), member, changes)
   const observer = storyPair(run)?.observer
-  // Among all lanes, the member's own lost messages would be clutter.
+  // When all lanes are shown, omit the lost messages that the member sent, to avoid clutter.
   if (observer === undefined)
     return storyOptions(run).lanes
       ? arrows
@@ -87,7 +88,10 @@ function storyArrows(
   return arrows.filter(({ from, to }) => to === observer || (from === observer && to === member))
 }
 
-/** Nodes go on probing a member that they suspect. That decides nothing, so only its losses are kept. */
+/**
+ * Removes the probes by nodes that already accuse the member, because they change no belief. Their lost messages to
+ * the member are kept, as losses.
+ */
 function withoutLateProbes(
   arrows: readonly Arrow[],
   member: number,
@@ -103,6 +107,7 @@ function withoutLateProbes(
   })
 }
 
+/** Adds each node's beliefs about the member to its lane. A span is split where its belief turns right or wrong. */
 function withBeliefs(
   run: Run,
   lanes: readonly Lane[],
@@ -111,10 +116,17 @@ function withBeliefs(
 ): Lane[] {
   const starts = changes.filter((change) => !change.previous || changesBelief(change))
   // A belief can turn right or wrong whenever the member stops, pauses or starts.
-  const turns = sort(new Set(lanes[member]?.spans.flatMap(({ fromTick, toTick }) => [fromTick, toTick])))
-  const judged = (observer: number, state: number, fromTick: number, toTick: number): Lane['spans'] => {
+  const truthChangeTicks = sort(
+    new Set(lanes[member]?.spans.flatMap(({ fromTick, toTick }) => [fromTick, toTick])),
+  )
+  const spansOfBelief = (
+    observer: number,
+    state: number,
+    fromTick: number,
+    toTick: number,
+  ): Lane['spans'] => {
     if (!isSuspectedOrFailed(state)) return state === UNKNOWN ? [] : [{ state, fromTick, toTick }]
-    const ticks = [fromTick, ...turns.filter((tick) => tick > fromTick && tick < toTick)]
+    const ticks = [fromTick, ...truthChangeTicks.filter((tick) => tick > fromTick && tick < toTick)]
     const isWrong = (tick: number): boolean => isWrongAt(run, observer, member, state, tick)
     return ticks
       .filter((tick, at) => at === 0 || isWrong(tick) !== isWrong(ticks[at - 1] as number))
@@ -133,7 +145,9 @@ function withBeliefs(
       }
     const beliefs = starts
       .filter((start) => start.node === node)
-      .flatMap(({ belief, tick }, at, own) => judged(node, belief, tick, own[at + 1]?.tick ?? Infinity))
+      .flatMap(({ belief, tick }, at, own) =>
+        spansOfBelief(node, belief, tick, own[at + 1]?.tick ?? Infinity),
+      )
     return { signals, spans: [...spans, ...beliefs] }
   })
 }

@@ -1,6 +1,8 @@
 /**
- * Tells one suspicion as a race: the probe that failed, the way by which the member heard that it was suspected, and
- * the way of its refutation back to the observer, whose timer runs meanwhile.
+ * Shows one suspicion as a race between the observer's timer and the member's refutation. It collects the probe that
+ * failed, the messages that told the member of the suspicion, and those that carried the refutation back.
+ *
+ * This is unrelated to Compare's race between two runs (`model/race`).
  */
 import { greatest } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
@@ -13,10 +15,10 @@ import { truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { Arrow, Bracket, Note } from '../../history.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
 import { bracketOf, failedProbeOf, isExpiry, pendingBracket } from './brackets.ts'
-import { raceNotes } from './notes.ts'
+import { suspicionRaceNotes } from './notes.ts'
 import { fixedRange, storyOptions } from './options.ts'
 
-export interface Race {
+export interface SuspicionRace {
   /** The observer, the nodes that passed something on, and the member. */
   readonly lanes: readonly number[]
   readonly arrows: readonly Arrow[]
@@ -33,8 +35,8 @@ interface Hop {
 }
 
 /**
- * Returns the observer's latest suspicion, or the first in a fixed range; null if it has had none. `changes` are those
- * of all nodes up to `position`.
+ * Returns the race of the observer's latest suspicion, or of its first in a fixed range; null if it has had none.
+ * `changes` are all nodes' entry changes up to `position`.
  */
 export function raceOf(
   run: Run,
@@ -42,7 +44,7 @@ export function raceOf(
   pair: Pair,
   changes: readonly EntryChange[],
   position: number,
-): Race | null {
+): SuspicionRace | null {
   const { observer, subject: member } = pair
   const own = changes.filter(({ node }) => node === observer)
   const starts = own.filter(
@@ -61,24 +63,31 @@ export function raceOf(
   const isDown = truthDuring(run.trace, member, start.tick) === 'down'
   const toTick = end?.tick ?? (isDown && verdict ? verdict.tick : Math.floor(position))
 
-  const wayOf = (change: EntryChange | undefined): Hop[] =>
-    change ? wayTo(run, member, changes, change) : []
-  const toObserver = wayOf(start)
+  const pathOf = (change: EntryChange | undefined): Hop[] =>
+    change ? pathTo(run, member, changes, change) : []
+  const toObserver = pathOf(start)
   const origin = toObserver[0]?.change ?? start
   const showsHelpers = isDown || storyOptions(run).lanes !== undefined
   const probe = probeArrows(run, t, member, origin, toTick, showsHelpers).filter(
     (arrow) => (arrow.position ?? 0) <= position,
   )
-  const news = [toObserver, wayOf(verdict), wayOf(refutation)].flatMap((way) => accusation(t, member, way))
-  // A member that was restarted, or was taken back without refuting, did not race the timer.
+  const accusations = [toObserver, pathOf(verdict), pathOf(refutation)].flatMap((path) =>
+    accusationArrows(t, member, path),
+  )
+  // If the member was down, or was revived without a refutation, the label says only that it is alive.
   const outcome = refutation && !isDown ? outcomeTexts(run, t, verdict, revival) : t.spaceTime.race.alive
-  const wayBack = wayOf(revival)
-  const answer = [...named(wayBack.slice(0, -1), []), ...named(wayBack.slice(-1), outcome)]
-  const arrows = [...new Map([...probe, ...news, ...answer].map((one) => [arrowKey(one), one])).values()]
+  const pathBack = pathOf(revival)
+  const refutationArrows = [
+    ...withLabel(pathBack.slice(0, -1), []),
+    ...withLabel(pathBack.slice(-1), outcome),
+  ]
+  const arrows = [
+    ...new Map([...probe, ...accusations, ...refutationArrows].map((one) => [arrowKey(one), one])).values(),
+  ]
   const others = arrows.flatMap(({ from, to }) => [from, to]).filter((node) => node !== member)
 
-  const declared = wayOf(verdict)[0]?.change
-  const turns = new Set([origin, declared, ...held, refutation, revival])
+  const declared = pathOf(verdict)[0]?.change
+  const keyChanges = new Set([origin, declared, ...held, refutation, revival])
   const expired = [...new Set([declared, origin])].flatMap((change) =>
     change && isExpiry(change) ? (bracketOf(run, t, member, change) ?? []) : [],
   )
@@ -86,11 +95,11 @@ export function raceOf(
   return {
     lanes: [...new Set([observer, ...others, member])],
     arrows,
-    notes: raceNotes(
+    notes: suspicionRaceNotes(
       run,
       t,
       member,
-      [...turns].filter((change) => change !== undefined),
+      [...keyChanges].filter((change) => change !== undefined),
     ),
     brackets: pending ? [pending, ...expired] : expired,
     fromTick: Math.min(start.tick, ...arrows.map(({ sentTick }) => sentTick)),
@@ -99,12 +108,13 @@ export function raceOf(
 }
 
 /** Follows an update back from sender to sender, and returns its hops from where it began. */
-function wayTo(run: Run, member: number, changes: readonly EntryChange[], change: EntryChange): Hop[] {
+function pathTo(run: Run, member: number, changes: readonly EntryChange[], change: EntryChange): Hop[] {
   const round = Math.floor(change.tick / run.trace.ticksPerRound)
   const arrivals = change.cause === 'deliver' ? arrowsAbout(run, member, { from: round, to: round + 1 }) : []
   const arrow = arrivals.find(({ position }) => position === change.position)
   if (!arrow || arrow.from === member) return [{ change, arrow }]
-  // The member answers an accusation. Everyone else copies what the sender held.
+  // The member's refutation is caused by an accusation of its previous incarnation. Other nodes copy the sender's
+  // entry.
   const isSource = ({ belief, stamp }: EntryChange): boolean =>
     change.node === member
       ? isSuspectedOrFailed(belief) && stamp === change.stamp - 1
@@ -116,22 +126,24 @@ function wayTo(run: Run, member: number, changes: readonly EntryChange[], change
       one.position < change.position &&
       isSource(one),
   )
-  return [...(source ? wayTo(run, member, changes, source) : []), { change, arrow }]
+  return [...(source ? pathTo(run, member, changes, source) : []), { change, arrow }]
 }
 
-/** Only the slowest hop of a way gets words, since its arrow has the most room. */
-function named(way: readonly Hop[], texts: readonly string[]): Arrow[] {
-  const arrows = way.flatMap(({ arrow }) => arrow ?? [])
+/**
+ * Returns a path's arrows, with `texts` on the slowest one only. That arrow is the longest, so it has the most room.
+ */
+function withLabel(path: readonly Hop[], texts: readonly string[]): Arrow[] {
+  const arrows = path.flatMap(({ arrow }) => arrow ?? [])
   const slowest = greatest(arrows, ({ sentTick, endTick }) => endTick - sentTick)
   return arrows.map((arrow) => ({ ...arrow, texts: arrow === slowest ? texts : [] }))
 }
 
-function accusation(t: Messages, member: number, way: readonly Hop[]): Arrow[] {
+function accusationArrows(t: Messages, member: number, path: readonly Hop[]): Arrow[] {
   const { suspected, dead } = t.spaceTime.race
-  const belief = way.find(({ change }) => change.node !== member)?.change.belief
+  const belief = path.find(({ change }) => change.node !== member)?.change.belief
   const isKnown = belief !== undefined && belief !== REMOVED
   const texts = isKnown ? (belief === SUSPECT ? suspected : dead)(member) : []
-  return named(way, texts).map((arrow) => ({ ...arrow, accuses: true }))
+  return withLabel(path, texts).map((arrow) => ({ ...arrow, accuses: true }))
 }
 
 function outcomeTexts(
@@ -145,7 +157,10 @@ function outcomeTexts(
   return race.tooLate(t.format.exactSeconds(clockAt(revival.tick - verdict.tick, run.schedule.timeBase)))
 }
 
-/** Without the helpers, a probe is its first ping and the ack to that. */
+/**
+ * Returns the arrows of the probe that caused a suspicion. Unless `showsHelpers`, these are only the ping and its
+ * ack.
+ */
 function probeArrows(
   run: Run,
   t: Messages,
