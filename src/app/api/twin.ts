@@ -2,9 +2,9 @@
 
 import { readScenarioFile } from '../../formats/reader.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
-import { compareWithScenario } from '../../model/race/commands.ts'
 import { type ComparisonManager, comparisonManagerOf } from '../../model/race/comparison-manager.ts'
 import { areInSync, currentDivergence } from '../../model/race/divergence.ts'
+import { compareWithScenario } from '../../model/race/start-comparison.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'

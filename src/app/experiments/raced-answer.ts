@@ -1,4 +1,4 @@
-/** Answers a race's question from many runs, in the race's own sentences and bars. */
+/** Answers a race's question from an experiment's many runs, with the same sentences and bars as a single race. */
 import { max, mean, min } from 'd3'
 import { type BlockResult, measuredOutcomes, valuesByTrial } from '../../experiments/sweep/block.ts'
 import { HEALTHY_ROUNDS } from '../../experiments/sweep/measure.ts'
@@ -20,7 +20,7 @@ import { compact } from '../../model/figures/figure.ts'
 import { type Answer, type Bar, type BarChart, describeWin, priceChart } from '../../model/race/answer.ts'
 import type { Costs, Price } from '../../model/race/costs.ts'
 import { PROTOCOL } from '../../model/race/describe-change.ts'
-import { describeWorkings } from '../../model/race/how-it-works.ts'
+import { describeWorkings } from '../../model/race/describe-workings.ts'
 import { describePrice, weighPrice } from '../../model/race/price.ts'
 import { priceOf } from '../../model/race/question.ts'
 import { type Both, mapBoth, otherSide, type Side } from '../../model/race/race.ts'
@@ -36,11 +36,11 @@ interface Results {
 
 export interface RacedAnswer extends Answer {
   readonly notes: readonly string[]
-  /** The outcomes that it speaks of. */
+  /** The names of the measured outcomes that the answer reports. */
   readonly outcomes: readonly string[]
 }
 
-/** By measure, the outcomes that hold the time and each price. */
+/** For each measure, the names of the outcomes that hold the time and each price. */
 const OUTCOMES: Readonly<Record<string, { readonly time: string } & Partial<Record<Price, string>>>> = {
   weighing: {
     time: 'allDetected',
@@ -54,7 +54,7 @@ const OUTCOMES: Readonly<Record<string, { readonly time: string } & Partial<Reco
 
 const SIDES: Both<Side> = [0, 1]
 
-/** Returns null for results of an earlier version that lack the time. */
+/** Returns the experiment's answer; null if the results lack the time, as those stored by earlier versions may. */
 export function racedAnswerOf(
   results: Results,
   raced: RacedPlan,
@@ -66,7 +66,7 @@ export function racedAnswerOf(
   const outcomes = OUTCOMES[plan.measure.name]
   const measured = measuredOutcomes(plan, found)
   if (!outcomes || !measured.includes(outcomes.time)) return null
-  if (plan.cells.length === 1) return chanceAnswerOf(results, outcomes.time, raced, t)
+  if (plan.cells.length === 1) return seedAnswerOf(results, outcomes.time, raced, t)
   const outcomeOf = (price: Price): string | undefined => measured.find((name) => name === outcomes[price])
   const testOf = (price: Price): SignTest => judgeCells(results, outcomeOf(price) ?? '', 0, 1)
 
@@ -88,16 +88,16 @@ export function racedAnswerOf(
     costs,
     (price, side) => higherSideOf(testOf(price)) === side,
   )
-  const { price, dearer } = weighed
+  const { price, costlierSide } = weighed
   const text = findingsIn(t)
-  const paid = outcomeOf(price)
-  const tally = dearer === null ? [] : [text.raced.more(names[dearer], tallyOf(testOf(price), t))]
-  const charts = paid
+  const priceOutcome = outcomeOf(price)
+  const tally = costlierSide === null ? [] : [text.raced.more(names[costlierSide], tallyOf(testOf(price), t))]
+  const charts = priceOutcome
     ? [
         gain.chart,
         {
           ...priceChart(weighed, HEALTHY_ROUNDS, t),
-          tally: [...tally, ...describeEvents(results, paid, names, t)].join(t.steps.space),
+          tally: [...tally, ...describeEvents(results, priceOutcome, names, t)].join(t.steps.space),
         },
       ]
     : [gain.chart]
@@ -116,12 +116,14 @@ export function racedAnswerOf(
       goal === 'detect' && reasonForDetection(raced, gain.meansMs, registry, t),
       (price === 'messages' || price === 'bytes') && noteOnStart(raced, t),
     ]),
-    outcomes: compact([outcomes.time, paid]),
+    outcomes: compact([outcomes.time, priceOutcome]),
   }
 }
 
-/** The fastest and the slowest of the runs, which all have the same settings. */
-function chanceAnswerOf(results: Results, outcome: string, raced: RacedPlan, t: Messages): RacedAnswer {
+/**
+ * Answers the question about the seed. All runs have the same settings, so the bars are the fastest and slowest run.
+ */
+function seedAnswerOf(results: Results, outcome: string, raced: RacedPlan, t: Messages): RacedAnswer {
   const { bars } = t.race
   const text = findingsIn(t).raced
   const times = timesOf(results, outcome, 0).map((ms) => ms ?? Number.POSITIVE_INFINITY)
@@ -140,7 +142,10 @@ function chanceAnswerOf(results: Results, outcome: string, raced: RacedPlan, t: 
   }
 }
 
-/** An update's time is in rounds, unless their length differs. `stepMs` is the precision. */
+/**
+ * Returns a formatter for times, and its precision `stepMs`. An update's time is in rounds if the runs' rounds are
+ * equally long.
+ */
 function timeFormatOf({ goal, scenarios }: RacedPlan, t: Messages) {
   const [{ roundMs }, other] = mapBoth(scenarios, ({ params }) => params)
   return goal === 'spread' && roundMs === other.roundMs
@@ -148,6 +153,7 @@ function timeFormatOf({ goal, scenarios }: RacedPlan, t: Messages) {
     : { stepMs: 10, describe: t.format.exactSeconds }
 }
 
+/** Returns the side whose values are significantly higher; null if neither's are. */
 function higherSideOf(test: SignTest): Side | null {
   if (!isClear(test)) return null
   return test.kind === 'higher' ? 1 : 0
@@ -157,7 +163,10 @@ function tallyOf({ lower, higher, pairs }: SignTest, t: Messages): string {
   return findingsIn(t).tally({ agree: Math.max(lower, higher), disagree: Math.min(lower, higher), pairs })
 }
 
-/** Each run's time in ms. As in a race, a rumour that dies out before all have it does not finish. */
+/**
+ * Returns each run's time in ms, or null if it did not finish. As in a race, that includes a rumour that missed a
+ * node.
+ */
 function timesOf({ plan, found }: Results, outcome: string, cell: Side): Runs {
   const { scenario } = plan.cells[cell] as SweepPlan['cells'][number]
   const { unit, factor } = tableUnitOf(plan.measure.outcomes[outcome], scenario)
@@ -168,6 +177,7 @@ function timesOf({ plan, found }: Results, outcome: string, cell: Side): Runs {
   )
 }
 
+/** Compares the two sides' times. Returns the sign test, the faster side, the means, the sentence and the chart. */
 function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages) {
   const { goal, names, scenarios } = raced
   const { answer, bars } = t.race
@@ -218,7 +228,10 @@ function gainOf(results: Results, outcome: string, raced: RacedPlan, t: Messages
   return { test, faster, meansMs, sentence: sentenceOf(), chart }
 }
 
-/** One burst can make a whole mean, so this says in how many runs there was an event, unless most of one side had one. */
+/**
+ * Says how many runs had an event such as a false positive, because a mean can come from a single burst. Returns
+ * nothing if most runs of either side had one.
+ */
 function describeEvents(results: Results, outcome: string, names: Both<string>, t: Messages): string[] {
   const { happenedIn, runs } = findingsIn(t)
   const { trials } = results.plan

@@ -1,4 +1,7 @@
-/** Answers a comparison's question with one gain and one price. */
+/**
+ * Turns a `Race` into sentences and bars: the gain (which run is faster), the price (which run costs more) and each
+ * run's standing. Views get the answer from `read-answer.ts`, which adapts it to the question.
+ */
 import type { Messages } from '../../locales/index.ts'
 import { describeDetectionTime } from '../figures/detection.ts'
 import { describeCount, NO_VALUE } from '../figures/figure.ts'
@@ -8,19 +11,19 @@ import { isOver, type Subject } from './progress.ts'
 import { type Both, mapBoth, type Race, type RunResult, type Side } from './race.ts'
 
 export interface Answer {
-  /** Who is faster, or how the race stands. Null until the update has been written. */
+  /** The sentence that says which run is faster, or how the race stands. Null until the update has been written. */
   readonly gain: string | null
-  /** What that costs; null until it is known. */
+  /** The sentence that compares the runs' costs; null until they are known. */
   readonly price: string | null
   readonly charts: readonly BarChart[]
 }
 
-/** One figure of both sides. */
+/** A pair of bars that compares one figure of the two runs. */
 export interface BarChart {
   readonly figure: 'time' | Price
   readonly title: string
   readonly bars: Both<Bar>
-  /** How many pairs of runs bear it out, in an experiment. */
+  /** For an experiment: a sentence that says how many pairs of runs agree with the bars. */
   readonly tally?: string
 }
 
@@ -31,13 +34,13 @@ export interface Bar {
   readonly isOpen?: boolean
 }
 
-/** How a run stands, for the heading of its picture. */
+/** A run's status in the race, such as "3 of 7 have detected n2". It is shown in the run's heading. */
 export interface Standing {
   readonly text: string
   readonly falsePositives: string | null
 }
 
-/** Each run's time as the page shows it; null until it has finished. */
+/** Returns each run's formatted time; null until that run has finished. */
 function describeTimes({ subject, results, roundMs }: Race, t: Messages): Both<string | null> {
   return mapBoth(results, ({ progress }) => {
     const ms = progress?.ms ?? null
@@ -48,24 +51,28 @@ function describeTimes({ subject, results, roundMs }: Race, t: Messages): Both<s
 }
 
 /**
- * Whether a run owes its time to verdicts from before the crash. Where each node has its own timer, one early verdict
- * does not speed up the others, so it counts only if their timers had nearly run out too.
+ * Whether verdicts from before the crash have shortened a run's time. Where each node has its own timer, one early
+ * verdict does not speed up the others, so it counts only if their timers had nearly run out too.
  */
-function hadGivenUpEarly({ progress, detection }: RunResult, subject: Subject | null): boolean {
+function hadHeadStart({ progress, detection }: RunResult, subject: Subject | null): boolean {
   if (progress?.ms === 0) return true
   const headStart = subject?.goal === 'detect' ? detection?.headStart : null
   return headStart === 'partlyGivenUp' || headStart === 'partlyStale'
 }
 
-/** Times that read the same are a tie. There is no winner if either run had given the node up early. */
+/**
+ * Returns the winning side, or `tie` if the formatted times are equal. The outcome is `open` while neither run has
+ * finished, and `void` if either run had a head start.
+ */
 function outcomeOf(race: Race, t: Messages): Side | 'tie' | 'void' | 'open' {
   const [here, there] = mapBoth(race.results, ({ progress }) => progress?.ms ?? Number.POSITIVE_INFINITY)
   const times = describeTimes(race, t)
-  if (race.results.some((result) => hadGivenUpEarly(result, race.subject))) return 'void'
+  if (race.results.some((result) => hadHeadStart(result, race.subject))) return 'void'
   if (times[0] === times[1]) return times[0] === null ? 'open' : 'tie'
   return here < there ? 0 : 1
 }
 
+/** Returns the gain, the price and their charts. `wanted` is the cost that the question compares. */
 export function answerOf(race: Race, names: Both<string>, wanted: Price, t: Messages): Answer {
   const { subject, results, rounds } = race
   const outcome = outcomeOf(race, t)
@@ -73,7 +80,7 @@ export function answerOf(race: Race, names: Both<string>, wanted: Price, t: Mess
     wanted,
     mapBoth(results, ({ costs }) => costs),
   )
-  // A price without its gain would be half an answer.
+  // Hide the price until the gain is known, since the price sentence refers to the result.
   const isUndecided =
     subject !== null && outcome === 'open' && !results.every(({ progress }) => isOver(progress))
   const faster = typeof outcome === 'number' ? outcome : null
@@ -99,7 +106,7 @@ function describeGain(race: Race, names: Both<string>, t: Messages): string | nu
   const { goal, node } = subject
   const outcome = outcomeOf(race, t)
   if (outcome === 'void') {
-    const early = ([0, 1] as const).filter((side) => hadGivenUpEarly(results[side], subject))
+    const early = ([0, 1] as const).filter((side) => hadHeadStart(results[side], subject))
     const earlyNames = t.format.list(early.map((side) => names[side]))
     if (goal === 'forget') return answer.notListed(earlyNames, node)
     const hadAll = early.every((side) => results[side].progress?.ms === 0)
@@ -107,10 +114,14 @@ function describeGain(race: Race, names: Both<string>, t: Messages): string | nu
   }
   if (outcome === 'tie') return answer.tie
   if (outcome !== 'open') return describeWin(names[outcome], goal, '', race.isOtherProtocol, t)
-  return (results.every(({ progress }) => isOver(progress)) ? answer.abandoned : answer.open)[goal](node)
+  const areBothOver = results.every(({ progress }) => isOver(progress))
+  return areBothOver ? answer.abandoned[goal](node) : answer.open[goal](node)
 }
 
-/** Which of two protocols detects a crash sooner depends on their timeouts, so the sentence says so. */
+/**
+ * Returns the sentence that names the winner. `by` is the formatted margin, or empty. Between two protocols, the
+ * detection time depends on their timeouts, so the sentence mentions those.
+ */
 export function describeWin(
   name: string,
   goal: Subject['goal'],
@@ -119,10 +130,8 @@ export function describeWin(
   t: Messages,
 ): string {
   const { answer } = t.race
-  return (isOtherProtocol && goal === 'detect' ? answer.withTimeouts : answer.with)(
-    name,
-    answer.sooner[goal](by),
-  )
+  const clause = answer.sooner[goal](by)
+  return isOtherProtocol && goal === 'detect' ? answer.withTimeouts(name, clause) : answer.with(name, clause)
 }
 
 function gainCharts(race: Race, t: Messages): BarChart[] {
@@ -138,7 +147,7 @@ function gainCharts(race: Race, t: Messages): BarChart[] {
   return [{ figure: 'time', title: titles[subject.goal], bars }]
 }
 
-/** False positives are counted from the start of a run, so their title says for how many `rounds`. */
+/** Returns the bars of the price. False positives are a total since the start, so their title includes `rounds`. */
 export function priceChart({ price, values }: WeighedPrice, rounds: number | null, t: Messages): BarChart {
   const { titles, inRounds } = t.race.bars
   return {
@@ -148,6 +157,7 @@ export function priceChart({ price, values }: WeighedPrice, rounds: number | nul
   }
 }
 
+/** Returns each run's status for its heading; null until its race has begun. */
 export function standingsOf(race: Race, t: Messages): Both<Standing | null> {
   const { standing } = t.race
   const { subject, results } = race
@@ -167,11 +177,15 @@ export function standingsOf(race: Race, t: Messages): Both<Standing | null> {
       if (outcome === 'tie') return standing.tied(time)
       return outcome === side ? standing.first(time) : standing.second(time)
     }
-    // A reckless run must not be crowned without its mistakes. They have nothing to do with spreading an update.
-    const mistakes = goal === 'detect' ? (falsePositives?.givenUp ?? 0) : 0
+    // Show false positives next to a detection time, because a fast run may owe its win to a risky timeout. They are
+    // irrelevant to the other goals.
+    const falsePositiveCount = goal === 'detect' ? (falsePositives?.givenUp ?? 0) : 0
     return {
       text: describe(),
-      falsePositives: mistakes > 0 ? t.race.falsePositives(describeCount(mistakes, t), mistakes) : null,
+      falsePositives:
+        falsePositiveCount > 0
+          ? t.race.falsePositives(describeCount(falsePositiveCount, t), falsePositiveCount)
+          : null,
     }
   })
 }

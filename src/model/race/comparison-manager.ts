@@ -44,16 +44,16 @@ export interface ComparisonManager {
   playUntilBothFinish(): void
 }
 
-const NOTHING: ComparisonState = { comparison: null, otherRun: null, error: null, isChoosing: false }
+const NO_COMPARISON: ComparisonState = { comparison: null, otherRun: null, error: null, isChoosing: false }
 
 /** Returns the manager of a run's comparison, creating it on first use. */
 export const comparisonManagerOf = perObject(createManager)
 
 function createManager(run: Run): ComparisonManager {
-  const store = createStore(NOTHING)
+  const store = createStore(NO_COMPARISON)
   let opened: ComparisonRun | null = null
   let target: Scenario | null = null
-  let seen: readonly unknown[] = []
+  let lastInputs: readonly unknown[] = []
   let isUpdating = false
   let untilBoth = false
   let refCount = 0
@@ -63,7 +63,7 @@ function createManager(run: Run): ComparisonManager {
     opened?.end()
     opened = null
     target = null
-    // A closed run may never finish its update.
+    // The pending `update` of a closed run may never resolve.
     isUpdating = false
   }
   const open = (scenario: Scenario): Run => {
@@ -84,7 +84,7 @@ function createManager(run: Run): ComparisonManager {
   const change = (): void => {
     const { scenario } = run.store.get()
     const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
-    // Another comparison may come from anywhere, such as Undo, and the chooser must not hide it.
+    // Close the chooser when the comparison changes, as through Undo. Toggling `both` does not count.
     const keyOf = (one: Comparison | null): string => JSON.stringify({ ...one, both: null })
     if (keyOf(comparison) !== keyOf(store.get().comparison)) store.set({ isChoosing: false })
     const next = comparison && comparisonScenario(scenario, comparison, run.registry)
@@ -93,7 +93,7 @@ function createManager(run: Run): ComparisonManager {
       store.set({ comparison, otherRun: null, error: next?.error ?? null })
       return
     }
-    const isReusable = opened !== null && target !== null && baseOf(target) === baseOf(next.value)
+    const isReusable = opened !== null && target !== null && reuseKeyOf(target) === reuseKeyOf(next.value)
     if (!isReusable) store.set({ comparison, otherRun: open(next.value), error: null })
     else {
       store.set({ comparison })
@@ -104,13 +104,13 @@ function createManager(run: Run): ComparisonManager {
   const poll = (): void => {
     const { scenario, wantedScenario } = run.store.get()
     const now = [scenario, run.viewState.get().twin]
-    // The comparison is stored as differences from the wanted scenario.
-    if (!isUpdating && scenario === wantedScenario && now.some((part, i) => part !== seen[i])) {
-      seen = now
+    // The comparison is stored relative to the wanted scenario, so wait until the run has switched to that.
+    if (!isUpdating && scenario === wantedScenario && now.some((part, i) => part !== lastInputs[i])) {
+      lastInputs = now
       change()
     }
     opened?.follow()
-    // The old trace says nothing about where the race ends.
+    // Hold playback during an update, because the race's end cannot be found in the outdated trace.
     if (isUpdating) run.player.await(run.shownTick)
     if (opened?.run.player.isMoving) requestPaint()
     untilBoth &&= run.player.store.get().playing
@@ -141,9 +141,9 @@ function createManager(run: Run): ComparisonManager {
         if (--refCount > 0) return
         removePainter()
         run.player.setRaceStop(null)
-        seen = []
+        lastInputs = []
         close()
-        store.set(NOTHING)
+        store.set(NO_COMPARISON)
       }
     },
     showChooser() {
@@ -161,7 +161,9 @@ function createManager(run: Run): ComparisonManager {
   }
 }
 
-/** A key for a scenario's protocol, seed and parameters, without its actions. */
-function baseOf({ protocol, seed, params }: Scenario): string {
+/**
+ * Returns a key for a scenario's protocol, seed and parameters. A comparison run is reused while its key is the same.
+ */
+function reuseKeyOf({ protocol, seed, params }: Scenario): string {
   return `${protocol} ${seed} ${recordKey(params)}`
 }

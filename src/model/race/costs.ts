@@ -1,4 +1,4 @@
-/** What a gain may cost, and a run's traffic as an experiment counts it. */
+/** Defines the costs that a race can compare, and measures a run's traffic in the same way as an experiment. */
 import { range, sum } from 'd3'
 import { formedTickOf } from '../../session/commands/new-cluster.ts'
 import type { Run } from '../../session/session.ts'
@@ -7,13 +7,16 @@ import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { countSentOfKind } from '../../sim/trace/queries/sent-messages.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 
-/** Messages and bytes are per node and second. A rumour's traffic ends with it, so `rumours` is a total per node. */
+/**
+ * A kind of cost. `messages` and `bytes` are per node and second. `rumours` is a total per node, because a rumour's
+ * traffic stops when it dies out.
+ */
 export type Price = 'falsePositives' | 'messages' | 'bytes' | 'rumours'
 
-/** What one side has paid. Null is unknown, or does not apply. */
+/** One run's costs. A cost is null if it is unknown or does not apply. */
 export type Costs = Readonly<Record<Price, number | null>>
 
-/** Enough to average out a protocol's own rhythm, such as the pings of Redis Cluster. */
+/** The rounds over which traffic is averaged: enough to smooth out periodic bursts, such as Redis Cluster's pings. */
 export const TRAFFIC_ROUNDS = 12
 
 interface Traffic extends Omit<Costs, 'falsePositives'> {
@@ -21,7 +24,10 @@ interface Traffic extends Omit<Costs, 'falsePositives'> {
   readonly hasJoins: boolean
 }
 
-/** Counts the last complete rounds before a tick, and leaves out those in which the cluster was forming if it can. */
+/**
+ * Returns the traffic in the last complete rounds before a tick. It skips the rounds in which the cluster was
+ * forming. If that leaves none, it uses the last complete round.
+ */
 export function trafficBefore(run: Run, tick: number): Traffic {
   const { scenario } = run.schedule
   const { ticksPerRound, roundMs } = runTimeBase(run)
@@ -41,7 +47,10 @@ export function trafficBefore(run: Run, tick: number): Traffic {
   }
 }
 
-/** How often the rumour has been sent, in complete rounds. Null if the first are no longer in memory. */
+/**
+ * Returns the rumour messages sent per node in all complete rounds. Null if there is none yet, or round 0 was
+ * evicted.
+ */
 function rumoursPerNode({ trace, frame, protocol }: Run): number | null {
   const rounds = Math.floor(frame.tick / trace.ticksPerRound)
   if (rounds === 0 || !trace.holds(0)) return null

@@ -24,7 +24,7 @@ import { describeActions } from '../describe-actions.ts'
 import { isTickDuration } from '../rounds-input.ts'
 import { latencyMs, ownLatencyOf, visibleChanges } from './protocol-change.ts'
 
-/** Further differences are only counted. */
+/** A run's name lists this many differences, and counts the rest if there are two or more. */
 const MAX_NAMED = 2
 
 function describeChange(change: Variation, { store, registry }: RunHandle, messages: Messages): string {
@@ -57,7 +57,7 @@ export function describeSetting(
   return messages.compare.is(settingLabel(name, messages), `${formatted}\u00a0${unit}`.trim())
 }
 
-/** Everything that a comparison can change, by name. */
+/** Returns every setting that a comparison can change, by name. */
 export function settingsOf(scenario: Scenario): Params {
   const { protocol, nodes, seed, params } = scenario
   return { ...params, protocol, nodes, seed, [LOSS.name]: steadyLoss(scenario) }
@@ -81,7 +81,7 @@ export function nameRuns(
 ): RunNames {
   const { compare, format } = messages
   const { changes, also } = difference
-  // The rest are left to `withConditions`.
+  // Skip the actions that the other run cannot have. `withConditions` names those.
   const without = subtractActions(difference.without, unsharedActions(scenario, difference, run.registry))
   const { actions } = scenario
   const here: string[] = []
@@ -106,8 +106,8 @@ export function nameRuns(
 
   const otherScenario = other.ok ? other.value : scenario
   const isWithoutAll = without.length > 1 && without.length === actions.length
-  const omitted = without.map((action) => labelBeside(action, scenario, otherScenario, messages))
-  const added = also.map((action) => labelBeside(action, otherScenario, scenario, messages))
+  const omitted = without.map((action) => labelOwnAction(action, scenario, otherScenario, messages))
+  const added = also.map((action) => labelOwnAction(action, otherScenario, scenario, messages))
   const faultsHere = isWithoutAll ? [compare.allFaults] : omitted.map(compare.with)
   const faultsThere = isWithoutAll ? [compare.noFaults] : omitted.map(compare.without)
   return {
@@ -117,7 +117,7 @@ export function nameRuns(
 }
 
 /** Labels an action that only the run `own` has. If `other` does the same at another time, the label says when. */
-function labelBeside(action: Action, own: Scenario, other: Scenario, messages: Messages): string {
+function labelOwnAction(action: Action, own: Scenario, other: Scenario, messages: Messages): string {
   const { compare, faultMessages, format } = messages
   const label = actionLabel(faultMessages, action, own.params)
   const isInBoth = other.actions.some((each) => actionLabel(faultMessages, each, other.params) === label)
@@ -141,7 +141,7 @@ export function nameRunsBriefly(run: Run, otherRun: Run, messages: Messages): Ru
     if (run.protocol.name !== otherRun.protocol.name)
       return describeChange({ name: PROTOCOL, value: scenario.protocol }, one, messages)
     const preset = presetOf(one)
-    // The preset's own name does not say that it has what the other run lacks.
+    // Against the preset without Lifeguard, name this one by the difference, which "LAN" would not convey.
     if (preset === 'lan' && [run, otherRun].map(presetOf).includes('no-lifeguard'))
       return messages.compare.withLifeguard
     return preset && formatSettingValue(PRESET, preset, scenario.protocol, messages)
@@ -150,7 +150,7 @@ export function nameRunsBriefly(run: Run, otherRun: Run, messages: Messages): Ru
   return here && there && here !== there ? { here, there } : null
 }
 
-/** Adds what a fair comparison depends on: each run's own timeout, and the actions that the second cannot repeat. */
+/** Appends each run's timeout to its name. The comparison run's name also gets the actions that it cannot repeat. */
 export function withConditions(
   names: RunNames,
   difference: Difference,

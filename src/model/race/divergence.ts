@@ -53,18 +53,23 @@ export function describeDivergence(
     tick === 0
       ? compare.atOnce
       : compare.part(messages.time.moment(tick / timeBase.ticksPerRound, timeBase.roundMs))
-  const here = tieOnlyIn(run, otherRun, first, messages)
-  const there = tieOnlyIn(otherRun, run, second, messages)
+  const here = describeTieOnlyIn(run, otherRun, first, messages)
+  const there = describeTieOnlyIn(otherRun, run, second, messages)
   if (here !== null) return `${when} ${compare.onlyHere(here)}`
   if (there !== null) return `${when} ${compare.onlyThere(there)}`
   return `${when} ${describeFirstDifference(first, second, messages)}`.trim()
 }
 
 /**
- * Describes the tied detection that an event belongs to. Null if there is none, or if the other run detects
- * the failure at the same tick.
+ * Describes an event as a tie if several observers were first to detect a failure in its tick. Null if there is no
+ * tie, or if the other run detects the failure in the same tick.
  */
-function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, messages: Messages): string | null {
+function describeTieOnlyIn(
+  run: Run,
+  other: Run,
+  event: PlainEvent | null,
+  messages: Messages,
+): string | null {
   if (event?.kind !== 'judge') return null
   const detectionIn = ({ trace, events }: Run) =>
     withTies(trace, events)

@@ -12,10 +12,11 @@ import { shortNames } from './short-names.ts'
 export interface Pairing {
   readonly question: Question
   readonly scenarios: Both<Scenario>
-  /** Everything that tells the runs apart, with the timeout of each. */
+  /** Long names, which list the runs' differences and each run's timeout. */
   readonly fullNames: RunNames
+  /** Short names, for headings and sentences. */
   readonly names: Both<string>
-  /** Whether `names` are mere letters. */
+  /** Whether `names` are just "Run A" and "Run B", because no short names tell the runs apart. */
   readonly isLettered: boolean
 }
 
@@ -42,7 +43,7 @@ export function describePairing(
   }
 }
 
-/** A lesson names its runs by their protocols or presets, without the settings that come with them. */
+/** Returns the runs' names in a lesson. A protocol or preset is named without the settings that come with it. */
 export function lessonNames(run: Run, otherRun: Run, comparison: Comparison, t: Messages): RunNames {
   const brief = comparison.changes.length > 1 ? nameRunsBriefly(run, otherRun, t) : null
   return withConditions(brief ?? nameRuns(comparison, run, t), comparison, run, t)

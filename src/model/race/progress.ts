@@ -1,4 +1,4 @@
-/** What two runs race for, and how far one of them has got. */
+/** Finds the crash or update that a race times, and measures each run's progress on it. */
 import type { Run } from '../../session/session.ts'
 import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
 import { topicOf } from '../../session/topic/topic.ts'
@@ -19,17 +19,18 @@ import { latestDetection } from '../trade-off.ts'
 /** A failure detector detects a crash. Partial views have no verdicts, and only forget the node. */
 export type CrashGoal = 'detect' | 'forget'
 
+/** The crash or update that a race times. `node` is the node that crashed or wrote the update. */
 export type Subject =
   | { readonly goal: CrashGoal; readonly node: number }
   | { readonly goal: 'spread'; readonly node: number; readonly update: Followed }
 
 export interface Progress {
-  /** The nodes that have detected the crash, forgotten the node or got the update, of those that must. */
+  /** `count` of `total` nodes have detected the crash, forgotten the node or received the update. */
   readonly count: number
   readonly total: number
-  /** How long it took until all had; null until then. An update's time is a whole number of rounds. */
+  /** The time until all nodes were done; null until then. For an update, it is a multiple of the round's length. */
   readonly ms: number | null
-  /** Whether it can no longer finish: the node has restarted, or the rumour has died out. */
+  /** Whether the run can no longer finish, because the node has restarted or the rumour has died out. */
   readonly isAbandoned: boolean
   /** Set while a rumour is still being sent, so that its traffic is not yet known. */
   readonly isStillSent?: boolean
@@ -38,20 +39,23 @@ export interface Progress {
   readonly elapsedMs: number
 }
 
-/** Returns what two protocols both do about a crash; null if they have nothing in common. */
+/** Returns the goal on which the protocols can race after a crash; null if they share none. */
 export function crashGoalOf(protocols: readonly Declaration[]): CrashGoal | null {
   if (protocols.every(detectsFailures)) return 'detect'
   return protocols.every(({ holds }) => holds.kind === 'partial-view') ? 'forget' : null
 }
 
-/** The followed update, or else a crash that both runs have had. It is null while the topic is the network. */
+/**
+ * Returns the followed update, or else a crash that both runs have had. Null if there is neither, or while the topic
+ * is the network.
+ */
 export function subjectOf(
   run: Run,
   other: Run,
   [here, there]: readonly [number, number] = [run.frame.tick, other.frame.tick],
 ): Subject | null {
   const update = followedIn(run)
-  // A stamp means something else in another kind of protocol.
+  // An update is identified by its stamp, so both protocols must use the same kind of stamp.
   if (update && run.protocol.stamp === other.protocol.stamp && followedIn(other))
     return { goal: 'spread', node: update.member, update }
   const goal = crashGoalOf([run.protocol, other.protocol])
@@ -60,24 +64,29 @@ export function subjectOf(
   return latestCrashAt(other.trace, there, node) && { goal, node }
 }
 
-/** The member that was singled out if it has crashed, or else the node that crashed last. Selecting an observer does not end a race. */
+/**
+ * Returns the followed, highlighted or selected member if it has crashed, or else the node that crashed last. The
+ * fallback keeps the race going when the user selects a running node.
+ */
 export function crashedNodeOf(run: Run, position = run.frame.tick): number | null {
   const chosen = explicitMember(run.viewState.get())
   const crash = chosen === null ? null : latestCrashAt(run.trace, position, chosen)
   return (crash ?? latestCrashAt(run.trace, position))?.node ?? null
 }
 
-/** Returns null until the node has crashed or written its update. */
+/** Returns a run's progress at a position; null until the node has crashed or written its update. */
 export function progressOf(run: Run, subject: Subject, position = run.frame.tick): Progress | null {
   if (subject.goal === 'spread') return spreadProgress(run, subject.update, position)
-  return (subject.goal === 'detect' ? detectionProgress : forgettingProgress)(run, subject.node, position)
+  if (subject.goal === 'detect') return detectionProgress(run, subject.node, position)
+  return forgettingProgress(run, subject.node, position)
 }
 
+/** Whether the run has finished, or can no longer finish. */
 export function isOver(progress: Progress | null): boolean {
   return progress !== null && (progress.ms !== null || progress.isAbandoned)
 }
 
-/** Whether its price is known too. */
+/** Whether the run is over and its cost is final. A rumour is still sent for a while after all nodes have it. */
 export function isSettled(progress: Progress | null): boolean {
   return isOver(progress) && !progress?.isStillSent
 }
@@ -102,7 +111,7 @@ function forgettingProgress(run: Run, node: number, position: number): Progress 
   const last = history?.at(-1)
   if (!crash || !history || !last) return null
   const { unaware, observers } = last.counts
-  // A message that was in flight can bring the node back into a view, so count from the last time that one had it.
+  // A message in flight can put the node back into a view, so use the last time that any view had the node.
   const forgotten = history[history.findLastIndex(({ counts }) => countAware(counts) > 0) + 1]
   const timeBase = runTimeBase(run)
   const ms = forgotten ? clockAt(forgotten.tick, timeBase) - clockAt(crash.tick, timeBase) : null
@@ -122,13 +131,13 @@ function spreadProgress(run: Run, update: Followed, position: number): Progress 
   const total = countUp(frameAt(trace, position))
   const rounds = roundsToReachAll(trace, curve, total)
   const ms = rounds === null ? null : rounds * runTimeBase(run).roundMs
-  const isDead = hasDiedOut(run, position)
+  const isRumourDead = hasDiedOut(run, position)
   return {
     count: curve.now.count,
     total,
     ms,
-    isAbandoned: ms === null && isDead,
-    isStillSent: spreadsRumour(run.protocol) && !isDead,
+    isAbandoned: ms === null && isRumourDead,
+    isStillSent: spreadsRumour(run.protocol) && !isRumourDead,
     ...since(run, curve.first.tick, position),
   }
 }

@@ -1,4 +1,7 @@
-/** Two protocols race with one round and one network, and otherwise with their own settings, whichever is on the page. */
+/**
+ * Works out the settings for comparing two protocols. Both get the same round length and network, and each keeps its
+ * other settings, no matter which of the two is the main run.
+ */
 
 import type { ProtocolSettings } from '../../session/commands/new-cluster.ts'
 import { comparisonScenario, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
@@ -10,7 +13,10 @@ import type { Variation } from '../../sim/core/scenario-variation.ts'
 /** Starts SWIM with every member known. */
 export const ACQUAINTED: Variation = { name: 'acquainted', value: true }
 
-/** Returns the changes that alter one setting. Another protocol would otherwise bring its own round and latency. */
+/**
+ * Returns a change together with the changes that it implies. For a change of protocol these are all of its
+ * parameters, because it would otherwise get its default round length and latency.
+ */
 export function changesFor(
   change: Variation,
   scenario: Scenario,
@@ -22,7 +28,10 @@ export function changesFor(
   return [change, ...Object.entries(params).map(([name, value]) => ({ name, value }))]
 }
 
-/** Returns the scenario with the latency that the other run needs; null if its own will do. */
+/**
+ * Returns the scenario with the latency from the `other` run's changes; null if it has that already, or would be
+ * invalid.
+ */
 export function withLatencyIn(
   other: readonly Variation[],
   scenario: Scenario,
@@ -34,21 +43,27 @@ export function withLatencyIn(
   return changed.ok ? changed.value : null
 }
 
-/** Omits the changes that only keep a setting. Another protocol's latency and its start have notes of their own. */
+/**
+ * Returns the changes to list in a run's name. It omits implied changes, and those that only carry a value over. For
+ * another protocol it also omits the latency and `acquainted`, which have their own notes.
+ */
 export function visibleChanges(changes: readonly Variation[], scenario: Scenario): readonly Variation[] {
-  const isOther = changes.some(({ name, value }) => name === 'protocol' && value !== scenario.protocol)
+  const isOtherProtocol = changes.some(
+    ({ name, value }) => name === 'protocol' && value !== scenario.protocol,
+  )
   return withoutLinkedChanges(changes, scenario).filter(({ name, value }) => {
-    const isKept = (isOther || NETWORK.includes(name)) && value === scenario.params[name]
-    return !isKept && !(isOther && [...LATENCY, ACQUAINTED.name].includes(name))
+    const isKept = (isOtherProtocol || NETWORK.includes(name)) && value === scenario.params[name]
+    return !isKept && !(isOtherProtocol && [...LATENCY, ACQUAINTED.name].includes(name))
   })
 }
 
-/** Returns the shortest and longest latency in ms that another protocol has brought along; null if it has not. */
+/** Returns the other run's minimum and maximum latency in ms; null unless both its protocol and its latency differ. */
 export function ownLatencyOf(other: Scenario, scenario: Scenario): readonly number[] | null {
   const [own, main] = [latencyMs(other), latencyMs(scenario)]
   return other.protocol === scenario.protocol || own.every((ms, end) => ms === main[end]) ? null : own
 }
 
+/** Returns the minimum and maximum latency. */
 export function latencyMs({ params }: Scenario): readonly number[] {
   const { latencyMinTicks, latencyMaxTicks, roundMs, ticksPerRound } = params
   return [latencyMinTicks, latencyMaxTicks].map((ticks) => (ticks * roundMs) / ticksPerRound)

@@ -1,4 +1,6 @@
-/** What Compare asks about each setting: the change that it offers, the race, its price and the question's words. */
+/**
+ * Defines Compare's question for each setting: the suggested value, what to time, the cost to compare and the title.
+ */
 
 import type { Messages } from '../../locales/index.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
@@ -11,7 +13,7 @@ import type { Subject } from './progress.ts'
 
 type Title = Exclude<keyof Messages['race']['questions'], 'without'>
 
-/** A setting of the main run. The protocol, the seed and the loss are not parameters. */
+/** A setting of the main run. `parameter` is undefined for the protocol, the seed and the loss. */
 interface Setting {
   readonly value: ParameterValue | undefined
   readonly parameter: Parameter | undefined
@@ -19,19 +21,19 @@ interface Setting {
 }
 
 export interface QuestionKind {
-  /** Tells apart the questions that one protocol offers. */
+  /** Identifies the question among those that one protocol offers. */
   readonly kind: string
-  /** The question is asked of two runs that differ in one of these. */
+  /** The question applies when the runs differ in one of these settings. */
   readonly settings: readonly string[]
   /** Returns the other run's value, if the question is to be offered as a button. */
   suggest?(setting: Setting): ParameterValue | undefined
   /** What the runs race for, if their protocol allows it. */
   readonly goal: 'crash' | 'spread'
-  /** What a race to detect a crash is paid in. Any other race is paid in traffic. */
+  /** The cost to compare in a race to detect a crash. Other races always compare traffic. */
   readonly price: 'traffic' | 'falsePositives'
-  /** The change raises the risk of false positives, so a run without any does not show that it is free. */
+  /** Set if the change makes false positives likelier. When neither run has had one, the answer still warns of them. */
   readonly isRisky?: true
-  /** Its words, by what the runs race for. Without them, the question is the goal's own. */
+  /** The key of the question's title, by goal. The default is the goal's generic title. */
   readonly titles?: Partial<Record<Subject['goal'] | 'any', Title>>
 }
 
@@ -117,10 +119,10 @@ export const QUESTION_KINDS: readonly QuestionKind[] = [
   { kind: 'scale', settings: ['nodes', 'roundMs'], goal: 'crash', price: 'traffic' },
 ]
 
-/** Any other difference changes how soon a node is presumed dead, rightly or not. */
+/** The fallback for any other difference: compare the detection time and the false positives. */
 const OTHER: QuestionKind = { kind: 'other', settings: [], goal: 'crash', price: 'falsePositives' }
 
-/** `setting` is undefined if the runs do not differ in exactly one. */
+/** Returns the question for a setting. Pass undefined unless the runs differ in exactly one setting. */
 export function questionKindOf(setting: string | undefined): QuestionKind {
   return QUESTION_KINDS.find(({ settings }) => settings.some((name) => name === setting)) ?? OTHER
 }

@@ -1,4 +1,4 @@
-/** The question that a comparison asks. It follows from how the runs differ, so a link needs to store nothing for it. */
+/** Derives a comparison's question from how its runs differ, so that links need not store the question. */
 
 import type { Messages } from '../../locales/index.ts'
 import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
@@ -21,9 +21,9 @@ type Goal = Subject['goal']
 export interface Question {
   /** The setting that the runs differ in. Null if they differ in a fault, or in several settings. */
   readonly change: Variation | null
-  /** What the runs must race for to answer it; null if it is answered by their figures alone. */
+  /** What to time in order to answer the question; null if the question needs no race. */
   readonly goal: Goal | null
-  /** What a race to spread an update is paid in, and what any other is. */
+  /** The cost to compare: `spread` in a race to spread an update, and `other` in all other cases. */
   readonly prices: { readonly spread: Price; readonly other: Price }
   /** Whether a run has a fault that the other could have too, but lacks. */
   readonly hasOwnFaults: boolean
@@ -45,13 +45,13 @@ export function questionOf(
     ({ name, value }) => settings[name] !== value,
   )
   const protocols = [scenario, other].map((one) => scenarioDeclaration(one, registry))
-  // Another protocol brings its own settings along.
+  // A change of protocol counts as one change, although it changes other settings too.
   const single = changed.find(({ name }) => name === PROTOCOL) ?? (changed.length === 1 ? changed[0] : null)
-  const change = (!hasOwnFaults && single) || null
-  const crash = crashGoalOf(protocols)
-  const spread = scenario.protocol === other.protocol && protocols.every(spreadsUpdates) ? 'spread' : null
+  const change = hasOwnFaults ? null : (single ?? null)
+  const crashGoal = crashGoalOf(protocols)
+  const spreadGoal = scenario.protocol === other.protocol && protocols.every(spreadsUpdates) ? 'spread' : null
   const kind = questionKindOf(change?.name)
-  const goal = kind.goal === 'spread' ? (spread ?? crash) : (crash ?? spread)
+  const goal = kind.goal === 'spread' ? (spreadGoal ?? crashGoal) : (crashGoal ?? spreadGoal)
   const traffic = trafficPriceOf(protocols)
   const isAboutTraffic = traffic !== 'messages' || kind.price === 'traffic'
   return {
@@ -66,34 +66,37 @@ export function questionOf(
   }
 }
 
+/** Returns the unit in which to compare the traffic of two runs. */
 function trafficPriceOf([here, there]: readonly Declaration[]): Price {
-  // Two protocols' messages differ in size.
+  // Message counts would mislead, because two protocols' messages differ in size.
   if (here?.name !== there?.name) return 'bytes'
   return here && spreadsRumour(here) ? 'rumours' : 'messages'
 }
 
-/** A race to spread an update is never paid in false positives. */
+/** Returns the cost to compare in a race for `goal`. For an update, that is always traffic. */
 export function priceOf({ prices }: Question, goal: Goal | null): Price {
   return goal === 'spread' ? prices.spread : prices.other
 }
 
-/** Whether the nodes pass on each other's updates, and a healthy node writes one. SWIM's nodes do not. */
+/** Whether healthy nodes write updates that the others pass on. In SWIM they do not. */
 function spreadsUpdates(protocol: Declaration): boolean {
   const { holds, stamp, parameters } = protocol
   const isGossiped = holds.kind === 'member-list' && parameters.some(({ name }) => name === 'fanout')
   return spreadsRumour(protocol) || (isGossiped && (stamp === 'timestamp' || stamp === 'heartbeat'))
 }
 
-/** Words the question. If the runs race for another goal than its own, it asks about that goal. */
+/** Returns the question's text. `shownGoal` is the goal of the race on screen, and overrides the question's goal. */
 export function describeQuestion(
   { question, scenarios }: { readonly question: Question; readonly scenarios: Both<Scenario> },
-  shown: Goal | null,
+  shownGoal: Goal | null,
   t: Messages,
 ): string {
-  const { change, goal: own, omitted } = question
+  const { change, goal: questionGoal, omitted } = question
   const { questions } = t.race
   if (omitted.length > 0) return questions.without(describeActions(omitted, scenarios[0].params, t))
-  const goal = shown ?? own
+  const goal = shownGoal ?? questionGoal
   const { titles = {} } = questionKindOf(change?.name)
-  return questions[(goal && titles[goal]) ?? titles.any ?? goal ?? 'difference']
+  const specificTitle = (goal && titles[goal]) ?? titles.any
+  const genericTitle = goal ?? 'difference'
+  return questions[specificTitle ?? genericTitle]
 }

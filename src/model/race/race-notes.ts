@@ -1,4 +1,7 @@
-/** The notes that a comparison's answer needs. A reason is given only where it holds for every run of its kind. */
+/**
+ * Builds the notes under a comparison's answer: caveats about the setup, and explanations of surprising results. An
+ * explanation is given only if it is true of every run with such settings.
+ */
 
 import type { Messages } from '../../locales/index.ts'
 import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
@@ -17,6 +20,7 @@ import { ownLatencyOf, visibleChanges } from './protocol-change.ts'
 import { priceOf } from './question.ts'
 import { type Both, mapBoth, type Race } from './race.ts'
 
+/** Returns the notes that the side panel shows under the bars. */
 export function raceNotes(
   run: Run,
   race: Race,
@@ -38,12 +42,13 @@ export function raceNotes(
   ])
 }
 
+/** Returns a warning if a charted traffic rate may include join messages. */
 export function noteOnJoins({ results }: Race, { charts }: Answer, t: Messages): string | null {
   const showsRate = charts.some(({ figure }) => figure === 'messages' || figure === 'bytes')
   return showsRate && results.some(({ hasJoins }) => hasJoins) ? t.race.notes.joins : null
 }
 
-/** What a fair reading of the race depends on. These notes do not change as it plays. */
+/** Returns the notes on how the runs were set up. They do not change during playback. */
 export function notesOnSetup(run: Run, pairing: Pairing, difference: Difference, t: Messages): string[] {
   const isAboutTraffic = priceOf(pairing.question, pairing.question.goal) !== 'falsePositives'
   return compact([
@@ -53,7 +58,7 @@ export function notesOnSetup(run: Run, pairing: Pairing, difference: Difference,
   ])
 }
 
-/** The full names, if the runs differ in more than their headings say. */
+/** Returns the runs' full names, if their short names do not cover every difference. */
 function notesOnSettings({ registry }: Run, pairing: Pairing, difference: Difference): string[] {
   const { scenarios, names, fullNames, isLettered } = pairing
   const [scenario, other] = scenarios
@@ -65,7 +70,7 @@ function notesOnSettings({ registry }: Run, pairing: Pairing, difference: Differ
   return differsInMore ? [fullNames.here, fullNames.there] : []
 }
 
-/** Says so if the question has changed the main run's network. */
+/** Returns a note if starting the race changed the main run's latency to suit the other protocol. */
 function noteOnNetwork(run: Run, { question, scenarios, names }: Pairing, t: Messages): string | null {
   const step = latestRaceStep(run.store.get().history)
   if (!step?.isRerun || question.change?.name !== PROTOCOL) return null
@@ -74,6 +79,7 @@ function noteOnNetwork(run: Run, { question, scenarios, names }: Pairing, t: Mes
   return isShared ? t.race.notes.network(names[1], here as string) : null
 }
 
+/** Returns a note if SWIM starts with all members known, so that its traffic has no joins. */
 export function noteOnStart({ scenarios }: Pick<Pairing, 'scenarios'>, t: Messages): string | null {
   return scenarios.some(({ params }) => params.acquainted === true) ? t.race.notes.acquainted : null
 }
@@ -86,7 +92,7 @@ export function reasonForDetection(
   t: Messages,
 ): string | null {
   const setting = question.change?.name
-  // Two protocols' notes leave no room for it.
+  // A comparison of two protocols has too many notes already, and a script may use any rule.
   if (setting === PROTOCOL || scenarios.some(({ code }) => code)) return null
   if (setting === LOSS.name && scenarioDeclaration(scenarios[0], registry).bySilence) {
     const [clean, lossy] =
@@ -100,7 +106,7 @@ export function reasonForDetection(
   return isBeforeTimeout ? t.race.notes.lastTimestamp : null
 }
 
-/** What else there is to say of each run's detection, such as that some nodes had a head start. */
+/** Returns any remarks on each run's detection, such as that some nodes had a head start. */
 export function notesOnDetection({ subject, results }: Race, { names }: Pairing, t: Messages): string[] {
   if (subject?.goal !== 'detect') return []
   return results.flatMap(({ detection }, side) => {

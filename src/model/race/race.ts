@@ -1,6 +1,19 @@
 /**
- * The numbers of a comparison. Each run's are those that it has alone, so the answer, its bars, the headings and a
- * single run's panel cannot disagree.
+ * Reads the figures of both runs of a comparison. Start here to understand this folder.
+ *
+ * A comparison is the main run (`here`, side 0) next to a comparison run (`there`, side 1). It is a race if both runs
+ * are timed on the same crash or update, called the subject. The answer names a gain (which run is faster) and a
+ * price (which run has more traffic or more false positives). Only the difference between the runs is stored, and the
+ * rest is derived from it:
+ *
+ * - Choose: `suggestions.ts` offers differences, `question.ts` finds the question that a difference asks, and
+ *   `pairing.ts` bundles that question with both scenarios and their names.
+ * - Run: `start-race.ts` adds the crash or update and starts playback. `comparison-manager.ts` keeps the comparison
+ *   run in sync, and `stop.ts` finds the round in which to pause.
+ * - Measure: `readRace`, in this file, collects each run's progress (`progress.ts`) and traffic (`costs.ts`). It uses
+ *   the same queries as a single run's panel, so their figures agree.
+ * - Report: `read-answer.ts` turns the `Race` into sentences and bars. `table.ts` and `race-notes.ts` add the other
+ *   figures and the notes.
  */
 import type { Run } from '../../session/session.ts'
 import type { FalsePositives } from '../../sim/trace/queries/failure-record.ts'
@@ -16,24 +29,26 @@ export type Both<Value> = readonly [here: Value, there: Value]
 export type Side = 0 | 1
 
 export interface RunResult {
-  /** Null without a subject, and until it has begun. */
+  /** Null if there is no subject, or if the crash or update has not happened yet. */
   readonly progress: Progress | null
-  /** Of the crashed node that the comparison is about, even if the other run has no such crash. */
+  /** This run's detection of the crashed node. It is set even if only this run has the crash. */
   readonly detection: Detection | null
   /** Null for a protocol that detects no failures. */
   readonly falsePositives: FalsePositives | null
-  /** The traffic is that from before the race, so that the reaction to a crash is no part of it. */
+  /** Message and byte rates are measured before the race, so that they exclude the reaction to a crash. */
   readonly costs: Costs
+  /** Whether those rates may include join messages. */
   readonly hasJoins: boolean
 }
 
 export interface Race {
   readonly subject: Subject | null
   readonly results: Both<RunResult>
+  /** Whether the two runs have different protocols. */
   readonly isOtherProtocol: boolean
   /** The length of a round; null if it differs between the runs. */
   readonly roundMs: number | null
-  /** The rounds that have begun; null if they differ in length. */
+  /** The number of rounds that have begun; null if the runs' rounds differ in length. */
   readonly rounds: number | null
 }
 

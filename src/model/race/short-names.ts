@@ -12,7 +12,10 @@ import type { Both } from './race.ts'
 /** Two such names fit above their columns, on two lines each. */
 const MAX_NAME_EMS = 13
 
-/** Returns null if the runs have no short names that tell them apart. `names` are their full names. */
+/**
+ * Returns a short name for each run, from the setting that differs or else from `names`. Null if the two are equal or
+ * too long.
+ */
 export function shortNames(
   { change }: Question,
   scenarios: Both<Scenario>,
@@ -25,7 +28,7 @@ export function shortNames(
   return both[0] !== both[1] && both.every((name) => widthInEms(name) <= MAX_NAME_EMS) ? both : null
 }
 
-/** Whether a loss comes on top of the steady one, as the slider's does once it has been moved. */
+/** Whether the scenario has a loss action besides the constant loss from tick 0. Moving the loss slider adds one. */
 export function hasFurtherLoss({ actions }: Scenario): boolean {
   return actions.some((action) => action.kind === LOSS.name && !isSteady(action))
 }

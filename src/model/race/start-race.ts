@@ -12,34 +12,34 @@ import { countAware, countGivenUp, detectionCountsOf } from '../../sim/trace/que
 import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
 import { nextUpdateOf } from '../simulated/followed.ts'
-import { currentComparison } from './commands.ts'
 import { comparisonManagerOf } from './comparison-manager.ts'
 import { TRAFFIC_ROUNDS } from './costs.ts'
 import { crashedNodeOf, type Subject } from './progress.ts'
 import { priceOf, questionOf } from './question.ts'
 import type { Both } from './race.ts'
+import { currentComparison } from './start-comparison.ts'
 import type { Proposal } from './suggestions.ts'
 
-/** Where a race begins, and what it takes to give it a subject. */
+/** The tick at which a race begins, and the fault to inject or the node to follow, if it needs one. */
 interface Start extends Pick<RaceSetup, 'tick' | 'fault'> {
   /** The node whose crash becomes the topic, or whose next update is to be followed. */
   readonly crashed?: number
   readonly toFollow?: number
 }
 
-/** Even a cluster that needs no joins runs for a moment before its race. */
+/** A new crash or update comes no earlier than this round, even in a cluster that needs no joins. */
 const MIN_ROUNDS = 4
 
-/** Asks a question of the user's own cluster, from which `proposal` must have been made. */
+/** Undoes what the previous race added, and starts a new one. `proposal` must be based on `ownClusterOf`. */
 export async function askQuestion(run: Run, proposal: Proposal): Promise<void> {
   await run.takeBackRace()
   await startRace(run, proposal)
 }
 
 /**
- * Compares the run as proposed, and plays both runs from where the question's subject begins. If the run lacks that
- * subject, it kills or follows a node, within the same undo step. A question without a subject starts nothing.
- * `shownGoal` replaces the question's, to repeat a race that the user has turned to.
+ * Sets up the proposed comparison, and plays both runs from the crash or update to be timed. If the run has none,
+ * this kills or follows a node in the same undo step. If the question needs no race, it only opens the comparison.
+ * `shownGoal` overrides the question's goal, to replay the race on screen.
  */
 export async function startRace(
   run: Run,
@@ -76,11 +76,12 @@ export async function startRace(
   await run.player.playAfter(setUp())
 }
 
-/** A link may hide the controls that would pause a race, or take back its fault. */
+/** Whether a race may start. It may not if a link hides the controls needed to pause it or to undo its fault. */
 export function mayStart({ hide }: ViewState, addsFault: boolean): boolean {
   return !hide.includes('playback') && !(addsFault && hide.includes('break'))
 }
 
+/** Decides where the race begins and what it times; null if there is nothing to race for. */
 function startOf(
   run: Run,
   [scenario, other]: Both<Scenario>,
@@ -91,24 +92,26 @@ function startOf(
   const goal = shownGoal ?? question.goal
   if (goal === null) return null
   const countsTraffic = priceOf(question, goal) !== 'falsePositives'
-  // A cluster without faults that is run again has no past to keep, so its race does not depend on the cursor.
+  // A rerun without faults has no history worth keeping, so its race starts regardless of the cursor.
   const startsOver = rerun !== null && scenario.actions.length === 0
   const earliestMs = startsOver ? 0 : run.wantedTick * msPerTick(run.store.get().wantedScenario)
-  const at = freshStart(run, [scenario, other], earliestMs, countsTraffic ? TRAFFIC_ROUNDS : 0)
+  const at = freshStartTick(run, [scenario, other], earliestMs, countsTraffic ? TRAFFIC_ROUNDS : 0)
   if (goal === 'spread') return startOfUpdate(run, other, at)
   const earlier = crashToReplay(run, scenario, other, shownGoal !== undefined)
   if (earlier) return { tick: earlier.at + 1, fault: null, crashed: Number(earlier.node) }
   const running = runningInBoth(run, other)
-  // The first node may be a seed or a monitor. A quarter of the way round, the picture has room for a label.
+  // Skip the first quarter of the nodes. The first may be a seed or a monitor, and a node at the side of the circle has
+  // room for a label.
   const preferred = running.slice(Math.ceil(running.length / 4))
   // Killing a node that is already presumed dead may leave the race without a winner.
   const frame = run.frameAtCursor()
-  const isTrusted = (one: number): boolean => countGivenUp(detectionCountsOf(frame, one)) === 0
-  const node = preferred.find(isTrusted) ?? preferred[0]
+  const isNotPresumedDead = (one: number): boolean => countGivenUp(detectionCountsOf(frame, one)) === 0
+  const node = preferred.find(isNotPresumedDead) ?? preferred[0]
   if (node === undefined) return null
   return { tick: at + 1, fault: { at, kind: 'kill', node }, crashed: node }
 }
 
+/** Starts at the rumour or the followed update. If there is neither, picks a node to follow from `freshTick`. */
 function startOfUpdate(run: Run, other: Scenario, freshTick: number): Start | null {
   if (spreadsRumour(run.protocol)) return { tick: 0, fault: null }
   const { trace } = run
@@ -127,8 +130,9 @@ function startOfUpdate(run: Run, other: Scenario, freshTick: number): Start | nu
 }
 
 /**
- * A crash that both runs have: the one that the page is about, or else the latest, or else the next that is scheduled.
- * Unless it `isShown` already, one that is known to leave nothing to detect is passed over.
+ * Returns a crash that both runs have: the topic's crash, or else the latest, or else the next scheduled one. Unless
+ * `isShown`, it skips a crash if the trace shows that nobody knew the node, or that it restarted before all detected
+ * it.
  */
 function crashToReplay(run: Run, scenario: Scenario, other: Scenario, isShown: boolean): Action | undefined {
   const { trace } = run
@@ -160,10 +164,15 @@ function runningInBoth(run: Run, other: Scenario): number[] {
 }
 
 /**
- * The first start of a round, from `earliestMs` on, at which both clusters have formed, and have then run for
- * `steadyRounds` of their own.
+ * Returns the tick for a new crash or update. That is the first round boundary from `earliestMs` on at which each
+ * cluster has formed and then run for `steadyRounds` of its own rounds.
  */
-function freshStart(run: Run, scenarios: Both<Scenario>, earliestMs: number, steadyRounds: number): number {
+function freshStartTick(
+  run: Run,
+  scenarios: Both<Scenario>,
+  earliestMs: number,
+  steadyRounds: number,
+): number {
   const { roundMs, ticksPerRound } = scenarios[0].params
   const readyMs = scenarios.map(
     (one) => formedTickOf(one, run.registry) * msPerTick(one) + steadyRounds * one.params.roundMs,

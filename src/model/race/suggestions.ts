@@ -21,7 +21,7 @@ export interface Proposal {
 }
 
 interface Suggestion extends Proposal {
-  /** That of its question, or `fault` or `faults` if it leaves those out. */
+  /** The `kind` of its question. It is `fault` if the other run omits the last action, and `faults` if it omits all. */
   readonly kind: string
 }
 
@@ -40,25 +40,25 @@ export function proposalFor(
   remembered?: ProtocolSettings,
 ): Proposal {
   const changes = changesFor(change, scenario, registry, remembered)
-  const networked = change.name === 'protocol' ? withLatencyIn(changes, scenario, registry) : null
-  const main = networked ?? scenario
+  const withOtherLatency = change.name === 'protocol' ? withLatencyIn(changes, scenario, registry) : null
+  const main = withOtherLatency ?? scenario
   const difference = { ...NO_DIFFERENCE, changes }
   const other = comparisonScenario(main, difference, registry)
-  if (!other.ok) return { difference, rerun: networked }
+  if (!other.ok) return { difference, rerun: withOtherLatency }
   const question = questionOf(main, other.value, difference, registry)
   if (question.goal === null || priceOf(question, question.goal) === 'falsePositives')
-    return { difference, rerun: networked }
-  // SWIM's joins would be most of its traffic for a long time.
+    return { difference, rerun: withOtherLatency }
+  // Traffic is the price, so start SWIM with all members known. Its joins would otherwise dominate the traffic.
   const acquainting = { ...NO_DIFFERENCE, changes: [ACQUAINTED] }
   const acquainted = hasToJoin(main) ? comparisonScenario(main, acquainting, registry) : null
   const isJoining = other.value.protocol !== main.protocol && hasToJoin(other.value)
   return {
     difference: isJoining ? { ...difference, changes: [...difference.changes, ACQUAINTED] } : difference,
-    rerun: acquainted?.ok ? acquainted.value : networked,
+    rerun: acquainted?.ok ? acquainted.value : withOtherLatency,
   }
 }
 
-/** A script has its own start, which the setting does not change. */
+/** Whether the nodes start without knowing each other. False for a script, which `acquainted` does not affect. */
 function hasToJoin({ params, code }: Scenario): boolean {
   return params.acquainted === false && !code
 }

@@ -16,8 +16,9 @@ export interface Row {
 }
 
 export interface RaceTable {
-  /** What the runs have to show if there is no race. */
+  /** The rows that replace the race's result when there is no race. Empty during a race. */
   readonly main: readonly Row[]
+  /** The rows under "Other figures". */
   readonly more: readonly Row[]
 }
 
@@ -28,7 +29,7 @@ export function tableOf(
   t: Messages,
 ): RaceTable {
   const { rows, bars } = t.race
-  /** Null if neither run has a value. */
+  /** Builds a row; null if neither run has a value. */
   const rowOf = (label: string, read: (result: RunResult, side: 0 | 1) => string | null): Row | null => {
     const values = mapBoth(results, read)
     return values.every((value) => value === null)
@@ -61,14 +62,14 @@ export function tableOf(
       ),
     )
 
-  const background = compact([detected, !subject && standingRow(runs, t), ...protocolRows(runs, t)])
+  const generalRows = compact([detected, !subject && standingRow(runs, t), ...protocolRows(runs, t)])
   return {
-    main: subject ? [] : background,
-    more: compact([...(subject ? background : []), firstDetected, suspicions, ...costs]),
+    main: subject ? [] : generalRows,
+    more: compact([...(subject ? generalRows : []), firstDetected, suspicions, ...costs]),
   }
 }
 
-/** The false positives that still stand, where a single run's panel would show them. */
+/** Returns the row of false positives that nodes still hold, if either run's own panel would show that figure. */
 function standingRow(runs: Both<Run>, t: Messages): Row | null {
   const tradeOffs = runs.map(tradeOffOf)
   if (tradeOffs.includes(null) || !tradeOffs.some((one) => one?.showsStanding)) return null
@@ -78,7 +79,7 @@ function standingRow(runs: Both<Run>, t: Messages): Row | null {
     : null
 }
 
-/** The figures that only some protocols have, matched by their labels. */
+/** Returns the rows of protocol-specific figures. The two runs' figures are matched by label. */
 function protocolRows(runs: Both<Run>, t: Messages): Row[] {
   const figures = mapBoth(runs, (run) => {
     const source = { run, frame: run.frame, t }

@@ -5,8 +5,8 @@ import type { Bar, BarChart } from '../../model/race/answer.ts'
 import type { Both } from '../../model/race/race.ts'
 import { Names } from '../../ui/names.tsx'
 
-/** The scale leaves room beyond an unfinished bar, which would otherwise look like a near tie. */
-const OPEN_ROOM = 1.6
+/** The scale extends to this multiple of an unfinished bar, which would otherwise look like a near tie. */
+const UNFINISHED_HEADROOM = 1.6
 
 interface Props {
   readonly charts: readonly BarChart[]
@@ -17,7 +17,9 @@ export function AnswerBars({ charts, names }: Props) {
   return (
     <div className="answer-bars" data-hold>
       {charts.map(({ figure, title, bars, tally }) => {
-        const longest = Math.max(...bars.map(({ value, isOpen }) => (isOpen ? OPEN_ROOM * value : value)))
+        const longest = Math.max(
+          ...bars.map(({ value, isOpen }) => (isOpen ? UNFINISHED_HEADROOM * value : value)),
+        )
         return (
           <div key={figure} className={figure === 'time' ? 'gain' : 'price'}>
             <h3>{title}</h3>

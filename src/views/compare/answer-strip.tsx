@@ -1,4 +1,4 @@
-/** A comparison's question, answer and button, above its pictures. It stands in for the side panel, as in a presentation. */
+/** Shows a comparison's question, answer and buttons above its pictures when there is no side panel. */
 import { compact } from '../../model/figures/figure.ts'
 import { comparisonManagerOf } from '../../model/race/comparison-manager.ts'
 import type { Pairing } from '../../model/race/pairing.ts'

@@ -17,13 +17,13 @@ import '../../ui/controls/form.css'
 import './compare.css'
 
 interface Props extends RunProps {
-  /** Whether the side panel shows the comparison. If not, its answer and buttons stand above the pictures. */
+  /** Whether the side panel shows the comparison. If not, the answer and the buttons go above the pictures. */
   readonly hasPanel: boolean
 }
 
 /** Shows the run next to its comparison run or, until there is one, the questions to choose from. */
 export function CompareView({ run: handle, hasPanel }: Props) {
-  // The first run's name follows its settings.
+  // Re-render when the scenario changes, because the main run's name depends on its settings.
   const run = useLiveOn(handle, ({ store }) => [store.get().scenario])
   const { scenario } = run.store.get()
   const t = useMessages()

@@ -42,7 +42,7 @@ export function ComparedFaults({ run, otherRun, names, close }: Props) {
   )
 }
 
-/** Reads the view state directly, because the manager's copy of the comparison is at least a frame behind. */
+/** The "Break both" checkbox. It reads the view state directly, because the manager's copy lags by at least a frame. */
 function BreakBothSwitch({ run }: RunProps) {
   const { compare } = useMessages()
   const twin = useViewState(run, (state) => state.twin)

@@ -1,7 +1,4 @@
-/**
- * Links the two views of a comparison, so that they share their options and scales. A single view has its
- * own.
- */
+/** Lets the two views of a comparison share their options and scales. Outside a comparison, a view has its own. */
 import { createContext, useContext, useEffect, useMemo } from 'react'
 import { createStore, type Store } from '../../session/store.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
@@ -12,7 +9,7 @@ export interface ViewOptions {
   readonly sort: MatrixSort
   /** The time that the space–time diagram shows; null while it follows the cursor. */
   readonly time: { readonly fromMs: number; readonly spanMs: number } | null
-  /** How far its lanes are scrolled, in pixels. */
+  /** How far the space–time diagram's lanes are scrolled, in pixels. */
   readonly scroll: number
   readonly allLanes: boolean
 }
@@ -41,17 +38,17 @@ export function createLinkedViews(): readonly [LinkedView, LinkedView] {
 
 /** Returns the store of view options, which is shared in a comparison. */
 export function useViewOptions(): Store<ViewOptions> {
-  const common = useContext(LinkedViewContext)
+  const linked = useContext(LinkedViewContext)
   const own = useMemo(() => createLinkedViews()[0].choices, [])
-  return common?.choices ?? own
+  return linked?.choices ?? own
 }
 
 /** Returns a scale's extent: the larger of what this view and the linked view need. */
 export function useSharedExtent(name: string, needed: number): number {
-  const common = useContext(LinkedViewContext)
+  const linked = useContext(LinkedViewContext)
   const own = useMemo(() => createLinkedViews()[0].extents, [])
-  const extents = common?.extents ?? own
-  const [mine, others] = common?.side === 'there' ? ['there', 'here'] : ['here', 'there']
+  const extents = linked?.extents ?? own
+  const [mine, others] = linked?.side === 'there' ? ['there', 'here'] : ['here', 'there']
   const other = useStore(extents, (all) => all[`${name} ${others}`] ?? 0)
   useEffect(() => extents.set({ [`${name} ${mine}`]: needed }), [extents, name, mine, needed])
   return Math.max(needed, other)

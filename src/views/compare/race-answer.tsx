@@ -1,4 +1,4 @@
-/** A race's question, answer and button. The side panel shows them or, where there is none, a strip above the pictures. */
+/** The parts of a race's answer that the side panel and `AnswerStrip` share: sentences, table and play button. */
 import './race-answer.css'
 import type { Answer } from '../../model/race/answer.ts'
 import { comparisonManagerOf } from '../../model/race/comparison-manager.ts'
@@ -15,7 +15,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { WholeWords } from '../../ui/whole-words.tsx'
 
-/** `answer` is undefined while the comparison run is starting. */
+/** Shows the gain and the price. `answer` is undefined while the comparison run is starting. */
 export function AnswerSentences({ answer }: { readonly answer: Answer | undefined }) {
   const t = useMessages()
   const sentences = answer ? [answer.gain, answer.price] : [t.transport.computing]
@@ -70,7 +70,7 @@ interface RaceButtonProps extends RunProps {
   readonly race: Race | null
 }
 
-/** One button for whatever the race needs next, so that the keyboard's focus stays on it. */
+/** Starts, finishes or replays the race. One button does all three, so that it keeps the keyboard focus. */
 export function RaceButton({ run, comparison, pairing: { question }, race }: RaceButtonProps) {
   const { buttons } = useMessages().race
   const isUnderWay =
@@ -78,15 +78,15 @@ export function RaceButton({ run, comparison, pairing: { question }, race }: Rac
   const addsFault = race !== null && !race.subject && question.goal !== 'spread'
   const isAllowed = useViewState(run, (viewState) => mayStart(viewState, addsFault))
   if (!isAllowed || (question.goal === null && !race?.subject)) return null
-  const start = question.goal === 'spread' ? buttons.follow : buttons.kill
-  const next = race?.subject ? buttons.again : start
+  const startLabel = question.goal === 'spread' ? buttons.follow : buttons.kill
+  const idleLabel = race?.subject ? buttons.again : startLabel
   const play = (): void => {
     if (isUnderWay) comparisonManagerOf(peek(run)).playUntilBothFinish()
     else void startRace(peek(run), { difference: comparison, rerun: null }, race?.subject?.goal)
   }
   return (
     <button type="button" onClick={play}>
-      <Icon name="play" /> {isUnderWay ? buttons.finish : next}
+      <Icon name="play" /> {isUnderWay ? buttons.finish : idleLabel}
     </button>
   )
 }

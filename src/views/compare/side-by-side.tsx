@@ -5,8 +5,8 @@ import { useCapabilities } from '../../model/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
 import { type Standing, standingsOf } from '../../model/race/answer.ts'
 import type { RunNames } from '../../model/race/describe-change.ts'
+import { describeWorkings } from '../../model/race/describe-workings.ts'
 import { areInSync, haveSameTimeBase } from '../../model/race/divergence.ts'
-import { describeWorkings } from '../../model/race/how-it-works.ts'
 import type { Pairing } from '../../model/race/pairing.ts'
 import { readRace } from '../../model/race/race.ts'
 import { useLive, usePlayer } from '../../model/use-run.ts'
@@ -27,12 +27,12 @@ interface Props {
   readonly otherRun: RunHandle
   readonly view: View
   readonly fullNames: RunNames
-  /** A lesson has none, because its text has the figures. */
+  /** Omitted in a lesson, whose text gives the figures instead. */
   readonly pairing?: Pairing
   readonly isOtherFirst?: boolean
 }
 
-/** Shows the two pictures. A narrow screen has room for one, and a switch. */
+/** Shows both runs. A narrow screen shows one at a time, and the headings become buttons that switch between them. */
 export function SideBySide({
   run: handle,
   otherRun: otherHandle,
@@ -53,7 +53,7 @@ export function SideBySide({
   const workings =
     pairing && describeWorkings(pairing, race?.subject?.goal ?? pairing.question.goal, run.registry, t)
   const isStarting = otherRun.frame.tick === 0 && run.frame.tick > 0
-  // A caption would only repeat its heading, unless it tells a step or a round.
+  // During a race, the CSS hides the captions unless they describe a step or a round. They would repeat the headings.
   const narrated = usePlayer(run, ({ lastMove }) => (lastMove === 'other' ? undefined : lastMove))
   return (
     <div
@@ -121,7 +121,7 @@ function RaceHeading({
   standing,
 }: {
   readonly name: string
-  /** Left out of a button, which has no room for it. */
+  /** Undefined on a narrow screen, where the heading is a button with no room for this line. */
   readonly workings: string | undefined
   readonly standing: Standing | null | undefined
 }) {

@@ -13,14 +13,16 @@ import { useMessages } from '../../ui/messages.ts'
 export interface UpdateCurves {
   /** `x` is in rounds or, if the runs' rounds differ in length, in ms. */
   readonly points: Both<readonly Point[]>
+  /** The end of the x axis. */
   readonly span: number
   readonly isInRounds: boolean
+  /** The top of the y axis. */
   readonly nodes: number
 }
 
 const HEIGHT_PX = 128
 const MIN_ROUNDS = 4
-/** A run that never finishes would flatten the rest. */
+/** Caps the x axis. A run that never finishes would otherwise squeeze the other curve to the left. */
 const MAX_ROUNDS = 64
 /** Beyond this many rounds, markers would touch. */
 const MAX_MARKED_ROUNDS = 16
@@ -30,7 +32,7 @@ const STYLES = [
   { color: 'ink', marker: 'square', dash: 'short' },
 ] as const
 
-/** Each curve ends where its run has finished. */
+/** Returns how many nodes of each run had the update after each round. A curve ends where its run finished. */
 export function readUpdateCurves(
   runs: Both<Run>,
   update: Followed,
@@ -44,7 +46,7 @@ export function readUpdateCurves(
     const rounds = Math.min(MAX_ROUNDS, ms === null ? finalRound : ms / runTimeBase(run).roundMs)
     return counts.slice(0, rounds + 1).map((y, round) => ({ x: round * unitOf(run), y }))
   })
-  // The axis doubles, so that it rarely changes during playback.
+  // Grow the axis by doubling, so that it rarely changes during playback.
   let span = MIN_ROUNDS * unitOf(runs[0])
   while (points.flat().some(({ x }) => x > span)) span *= 2
   const nodes = Math.max(

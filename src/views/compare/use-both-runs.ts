@@ -6,8 +6,9 @@ import { useLive } from '../../model/use-run.ts'
 import type { Run, RunHandle } from '../../session/session.ts'
 
 /**
- * Reads both runs a few times a second. Figures from different times would not compare, so the last result stands
- * while the comparison run catches up. Null until it first has.
+ * Calls `read` with both runs a few times a second, and returns the result. While the comparison run is catching up,
+ * it returns the previous result, because figures from different times are not comparable. Null until the runs are
+ * first in sync.
  */
 export function useBothRuns<Value>(
   handle: RunHandle,

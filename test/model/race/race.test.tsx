@@ -11,11 +11,11 @@ import { readCrashChart, readRecentBeliefs } from '../../../src/model/crash-char
 import { faultsInForce } from '../../../src/model/faults-in-force.ts'
 import { describeDetectionTime } from '../../../src/model/figures/detection.ts'
 import { standingsOf } from '../../../src/model/race/answer.ts'
-import { compareWithScenario } from '../../../src/model/race/commands.ts'
-import { describeWorkings } from '../../../src/model/race/how-it-works.ts'
+import { describeWorkings } from '../../../src/model/race/describe-workings.ts'
 import { describePairing } from '../../../src/model/race/pairing.ts'
 import { describeCost } from '../../../src/model/race/price.ts'
 import { readRace } from '../../../src/model/race/race.ts'
+import { compareWithScenario } from '../../../src/model/race/start-comparison.ts'
 import { startRace } from '../../../src/model/race/start-race.ts'
 import { proposalFor, suggestionsFor } from '../../../src/model/race/suggestions.ts'
 import { formedTickOf } from '../../../src/session/commands/new-cluster.ts'
@@ -165,9 +165,11 @@ function expectAgreement(run, otherRun) {
     return both
   }
   const price = PRICES[priceTitle]
-  const dearer = both[0][price] > both[1][price] ? 0 : 1
-  const differs = both[dearer][price] > (price === 'falsePositives' ? 1 : 1.25) * both[1 - dearer][price]
-  const payer = dearer === first && both[0].time !== both[1].time ? 'But' : `With ${names[dearer]},`
+  const costlierSide = both[0][price] > both[1][price] ? 0 : 1
+  const differs =
+    both[costlierSide][price] > (price === 'falsePositives' ? 1 : 1.25) * both[1 - costlierSide][price]
+  const payer =
+    costlierSide === first && both[0].time !== both[1].time ? 'But' : `With ${names[costlierSide]},`
   if (differs) expect(answer).toMatch(new RegExp(`\\. ${payer} (running nodes|a node sends|the rumour)`))
   else expect(answer).toMatch(/\. (Neither has|The risk is|Their traffic is similar)/)
   return both

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { initialScenarioOf, withSetting } from '../../../src/app/playground/controls/changes.ts'
-import { currentComparison } from '../../../src/model/race/commands.ts'
 import { latencyMs } from '../../../src/model/race/protocol-change.ts'
 import { questionOf } from '../../../src/model/race/question.ts'
+import { currentComparison } from '../../../src/model/race/start-comparison.ts'
 import { proposalFor } from '../../../src/model/race/suggestions.ts'
 import { withSettings } from '../../../src/session/commands/new-cluster.ts'
 import {

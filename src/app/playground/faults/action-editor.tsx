@@ -1,6 +1,6 @@
 /** The fault dialog's page for an action that is already scheduled. */
 import { useState } from 'react'
-import { compareWith } from '../../../model/race/commands.ts'
+import { compareWith } from '../../../model/race/start-comparison.ts'
 import { peek, type RunProps } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'

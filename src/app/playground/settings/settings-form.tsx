@@ -3,7 +3,7 @@
 import { type FormEvent, useState } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { describeActions } from '../../../model/describe-actions.ts'
-import { compareWithScenario } from '../../../model/race/commands.ts'
+import { compareWithScenario } from '../../../model/race/start-comparison.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { rememberSettings, type Settings, withSettings } from '../../../session/commands/new-cluster.ts'
 import { isOriginalSystem } from '../../../session/original-system.ts'

@@ -1,4 +1,4 @@
-/** Commands that start a comparison, from anywhere on the page. */
+/** Reads the current comparison, or starts one without a race. `start-race.ts` starts one with a race. */
 
 import {
   type Comparison,

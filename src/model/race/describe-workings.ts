@@ -1,4 +1,4 @@
-/** The line under a run's name, which says how the run works in what the question is about. */
+/** Builds the line under each run's name, which says how that run works. */
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import { isOriginalSystem } from '../../session/original-system.ts'
@@ -10,6 +10,7 @@ import type { Subject } from './progress.ts'
 import { type Both, mapBoth } from './race.ts'
 import { hasFurtherLoss } from './short-names.ts'
 
+/** Returns one line for each run. It covers only what matters to the question, such as the timeout or the loss. */
 export function describeWorkings(
   { question, scenarios }: Pick<Pairing, 'question' | 'scenarios'>,
   goal: Subject['goal'] | null,
