@@ -11,6 +11,8 @@ import {
   type TraceDivergence,
 } from '../../sim/trace/queries/divergence.ts'
 import { withTies } from '../../sim/trace/queries/event-log.ts'
+import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
+import type { ComparedRun } from '../compared-run.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 
 /** Whether both runs show the same time. The comparison run may still be catching up. */
@@ -20,9 +22,22 @@ export function areInSync(run: Run, otherRun: Run): boolean {
 }
 
 /** Whether both runs have the same tick length, so that their events can be compared. */
-export function haveSameTimeBase(run: Run, otherRun: Run): boolean {
+function haveSameTimeBase(run: Run, otherRun: Run): boolean {
   const [here, there] = [run.store.get().scenario.params, otherRun.store.get().scenario.params]
   return here.roundMs === there.roundMs && here.ticksPerRound === there.ticksPerRound
+}
+
+/** Returns what a view of `run` needs in order to mark the messages that `other` did not send. */
+export function createComparedRun(run: Run, other: Run): ComparedRun {
+  return {
+    run: other,
+    lacks(message) {
+      const { trace } = other
+      const isKnown =
+        haveSameTimeBase(run, other) && trace.holds(Math.floor(message.sentTick / trace.ticksPerRound))
+      return isKnown && !hasSent(trace, message)
+    },
+  }
 }
 
 /** Returns the first event that the runs do not share, up to the cursor, or null. */

@@ -1,5 +1,5 @@
 /** The part of the chooser that is about faults: whether they hit both runs, and those that only one run has. */
-import { faultsInForce } from '../../model/faults-in-force.ts'
+import { ownFaultsOf } from '../../model/race/own-faults.ts'
 import type { Both } from '../../model/race/race.ts'
 import { useRun, useViewState } from '../../model/use-run.ts'
 import { readComparison } from '../../session/comparison/comparison.ts'
@@ -17,14 +17,7 @@ interface Props extends RunProps {
 
 export function ComparedFaults({ run, otherRun, names, close }: Props) {
   const t = useMessages()
-  const ownFaults = useBothRuns(run, otherRun, (...runs) => {
-    const faults = runs.map((one) => faultsInForce(one, t, one.alone))
-    return names.flatMap((name, side) =>
-      (faults[side] ?? [])
-        .filter(({ text }) => !faults[1 - side]?.some((other) => other.text === text))
-        .map((fault) => ({ ...fault, key: `${side} ${fault.key}`, text: t.race.onlyIn(name, fault.text) })),
-    )
-  })
+  const ownFaults = useBothRuns(run, otherRun, (...runs) => ownFaultsOf(runs, names, t))
   return (
     <div className="compared-faults">
       <BreakBothSwitch run={run} />

@@ -2,16 +2,15 @@
 
 import { useMemo, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
-import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
+import { ComparedRunContext } from '../../model/compared-run.ts'
 import { type Standing, standingsOf } from '../../model/race/answer.ts'
 import type { RunNames } from '../../model/race/describe-change.ts'
 import { describeWorkings } from '../../model/race/describe-workings.ts'
-import { areInSync, haveSameTimeBase } from '../../model/race/divergence.ts'
+import { areInSync, createComparedRun } from '../../model/race/divergence.ts'
 import type { Pairing } from '../../model/race/pairing.ts'
 import { readRace } from '../../model/race/race.ts'
 import { useLive, usePlayer } from '../../model/use-run.ts'
-import { peek, type Run, type RunHandle } from '../../session/session.ts'
-import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
+import { peek, type RunHandle } from '../../session/session.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MIN_WIDTH_XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -168,17 +167,4 @@ function Picture({ heading, view, run, other, linked, hasCaption }: PictureProps
       </LinkedViewContext>
     </ComparedRunContext>
   )
-}
-
-/** Describes `other` relative to `run`. */
-function createComparedRun(run: Run, other: Run): ComparedRun {
-  return {
-    run: other,
-    lacks(message) {
-      const { trace } = other
-      const isKnown =
-        haveSameTimeBase(run, other) && trace.holds(Math.floor(message.sentTick / trace.ticksPerRound))
-      return isKnown && !hasSent(trace, message)
-    },
-  }
 }
