@@ -169,7 +169,7 @@ export function describeAdvice(
   const other = alternative ?? current
   const time = ({ detectionMs }: CandidateResult): string =>
     detectionMs ? format.roughly(detectionMs.mean) : timeout.notDetected
-  const measured = timeout.verdicts[conclusion]({
+  const measured = timeout.conclusions[conclusion]({
     change: alternative && describeChange(alternative, advice, messages),
     runs: Math.min(current.dailyByRun.length, other.dailyByRun.length),
     rateBefore: format.number(roundRate(current.falsePositives.mean)),

@@ -140,11 +140,11 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     advice: 'Recommendation',
     waiting: 'The first estimate appears after one run.',
     provisional: 'This is an early estimate. It may change until the runs finish.',
-    assumingDefaults: (verdict: string): string =>
-      `No timeout or gossip setting was found, so the defaults are assumed. An operator, a chart or a flag may set others, so check the running system. ${verdict}`,
-    withoutMargin: (verdict: string, pauseMs: number): string =>
-      `${verdict} However, the timeout leaves no margin for a pause of ${duration(pauseMs)}, so such a pause may still cause a flap.`,
-    verdicts: {
+    assumingDefaults: (conclusion: string): string =>
+      `No timeout or gossip setting was found, so the defaults are assumed. An operator, a chart or a flag may set others, so check the running system. ${conclusion}`,
+    withoutMargin: (conclusion: string, pauseMs: number): string =>
+      `${conclusion} However, the timeout leaves no margin for a pause of ${duration(pauseMs)}, so such a pause may still cause a flap.`,
+    conclusions: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }: Comparison): string =>
         `Set ${change}: flaps fall from about ${rateBefore} a day to ${rateAfter ? `about ${rateAfter}` : `none in ${number(runs)} runs`}, and detecting a real failure takes ${timeAfter} instead of ${timeBefore}.`,
       faster: ({ change, runs, timeBefore, timeAfter, pauseMs, loss }: Comparison): string =>

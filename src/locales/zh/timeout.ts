@@ -98,11 +98,11 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     advice: '建议',
     waiting: '完成一次运行后即显示初步估计。',
     provisional: '这是初步估计，在全部运行完成前仍可能变化。',
-    assumingDefaults: (verdict) =>
-      `未找到超时或 Gossip 设置，因此假定为默认值。Operator、chart 或命令行参数可能另有设置，请核对运行中的系统。${verdict}`,
-    withoutMargin: (verdict, pauseMs) =>
-      `${verdict}不过，该超时没有为 ${duration(pauseMs)}的暂停留出余量，这样的暂停仍可能引起抖动。`,
-    verdicts: {
+    assumingDefaults: (conclusion) =>
+      `未找到超时或 Gossip 设置，因此假定为默认值。Operator、chart 或命令行参数可能另有设置，请核对运行中的系统。${conclusion}`,
+    withoutMargin: (conclusion, pauseMs) =>
+      `${conclusion}不过，该超时没有为 ${duration(pauseMs)}的暂停留出余量，这样的暂停仍可能引起抖动。`,
+    conclusions: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }) =>
         `建议设置 ${change}：抖动从每天约 ${rateBefore} 次降到${rateAfter ? `约 ${rateAfter} 次` : ` ${number(runs)} 次运行中一次也没有`}，检测真实故障的时间从 ${timeBefore}变为 ${timeAfter}。`,
       faster: ({ change, runs, timeBefore, timeAfter, pauseMs, loss }) =>

@@ -21,18 +21,18 @@ export function DetectorProperties({ run: handle }: RunProps) {
   return (
     <ul className="detector-properties">
       {undetected ? (
-        <Property icon="clock" verdict={t.pending} jump={() => run.player.revisit(undetected.tick + 1)}>
+        <Property icon="clock" status={t.pending} jump={() => run.player.revisit(undetected.tick + 1)}>
           {t.undetected(undetected.node, undetected.believers, undetected.suspicious, since(undetected.tick))}
         </Property>
       ) : (
-        <Property icon="check" verdict={t.complete} />
+        <Property icon="check" status={t.complete} />
       )}
       {firstMistake ? (
-        <Property icon="alarm" verdict={t.inaccurate} jump={() => run.player.revisit(firstMistake)}>
+        <Property icon="alarm" status={t.inaccurate} jump={() => run.player.revisit(firstMistake)}>
           {t.mistake(firstMistake, roundOf(firstMistake.tick, timeBase))}
         </Property>
       ) : (
-        <Property icon="check" verdict={t.accurate} />
+        <Property icon="check" status={t.accurate} />
       )}
     </ul>
   )
@@ -40,19 +40,19 @@ export function DetectorProperties({ run: handle }: RunProps) {
 
 interface PropertyProps {
   readonly icon: 'check' | 'clock' | 'alarm'
-  readonly verdict: string
+  readonly status: string
   /** The evidence against the property, and a way to go there. */
   readonly children?: string
   readonly jump?: () => unknown
 }
 
-function Property({ icon, verdict, jump, children = '' }: PropertyProps) {
+function Property({ icon, status, jump, children = '' }: PropertyProps) {
   const { properties } = useMessages()
   const id = useId()
   return (
     <li className={icon}>
       <Icon name={icon} />
-      <b>{verdict}</b>
+      <b>{status}</b>
       {jump && (
         <>
           <button type="button" className="quiet" aria-describedby={id} onClick={jump}>
