@@ -319,6 +319,19 @@ describe('given each pair’s detection times', () => {
     expect(answersTo(pairs, zh).tally).toMatch(/^30 对运行中，两边各领先 \d+ 对/)
   })
 
+  // Five pairs on one side have a probability of 1/16, and six have one of 1/32.
+  test.each([
+    [5, 'Neither has clearly more false positives.'],
+    [6, 'With Loss 20%, running nodes are presumed dead more often.'],
+  ])('false positives are a price only beyond chance: bursts in %i runs', (bursts, sentence) => {
+    const found = [0, 1].map((cell) => {
+      const falsePositives = Array.from({ length: 10 }, (_, run) => (cell === 1 && run < bursts ? 40 : 0))
+      return { cell, block: 0, values: { allDetected: Array(10).fill(80), falsePositives } }
+    })
+    const { price } = racedAnswerOf({ plan, found }, racedPlanOf(plan, registry, en), registry, en)
+    expect(plain(price)).toBe(sentence)
+  })
+
   test('a lead of one pair is no tie', () => {
     expect(
       answersTo([

@@ -89,6 +89,23 @@ test.each([
     expect(summaryOf(spreadIn(axes, one, other))[0].slice(0, start.length)).toBe(start)
 })
 
+/** Sixteen runs of 20 rounds, some of which take another number of rounds instead. */
+const runsWith = (count: number, rounds: number) => Array(16).fill(20).fill(rounds, 0, count)
+const BARELY = 'There is barely any difference.'
+
+test('a small difference is barely one only if more than half of the pairs are equal', () => {
+  const isBarely = (sooner: number) =>
+    summaryOf(spreadIn({ across: FANOUTS }, runsWith(0, 20), runsWith(sooner, 19)))[0].includes(BARELY)
+  expect([7, 8].map(isBarely)).toEqual([true, false])
+})
+
+test('two lines barely differ only if no point has a large difference', () => {
+  const axes = { across: { name: 'loss', values: [0, 10] }, lines: FANOUTS }
+  const [level, slight, large] = [runsWith(0, 20), runsWith(7, 19), runsWith(16, 10)]
+  const isBarely = (last) => summaryOf(spreadIn(axes, level, level, slight, last))[0].includes(BARELY)
+  expect([slight, large].map(isBarely)).toEqual([true, false])
+})
+
 test('a difference that rounding hides is stated only for the outcome that is shown', () => {
   const plan = planOf({ measure: 'weighing', across: FIVE_NODES, lines: FANOUTS })
   const found = [48_000, 48_001].map((bytes, cell) =>

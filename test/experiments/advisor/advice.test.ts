@@ -465,6 +465,46 @@ test('a faster timeout is recommended down to the default, but not below it', ()
   expect(answerFor({ pauseMs: 0 }, 10, cells.slice(0, 3)).conclusion).toBe('no-false-positives')
 })
 
+/** Advises on ten invented runs of each cell. Unless `outcomeOf` says otherwise, a run is quiet and detects in 30 s. */
+function adviceOn(part: Partial<TimeoutQuestion>, cells: number[], outcomeOf) {
+  const plan = planOf({ nodes: 200, ...part })
+  const quiet = { noticed: 30_000, falseDeaths: 0, pausedDeaths: 0, pausedFlaps: 0, bytes: 1 }
+  const found = cells.map((cell) => {
+    const outcomes = Array.from({ length: 10 }, (_, run) => ({ ...quiet, ...outcomeOf(cell, run) }))
+    return toBlockResult(plan, { cell, block: 0 }, outcomes)
+  })
+  return advise(plan, found, registry)
+}
+
+// Five pairs on one side have a probability of 1/16, and six have one of 1/32.
+test.each([
+  [5, 'no-false-positives', 12],
+  [6, 'faster', 9],
+])(
+  'if a shorter timeout detects far sooner in %i of 10 runs, the advice is %s',
+  (sooner, verdict, suspicionMult) => {
+    const advice = adviceOn({ pauseMs: 0, settings: { suspicionMult: 12 } }, [0, 3], (cell, run) =>
+      cell === 3 && run < sooner ? { noticed: 10_000 } : {},
+    )
+    expect(advice).toMatchObject({ verdict, recommended: { settings: { suspicionMult } } })
+  },
+)
+
+test.each([
+  [5, 'fewer', 1],
+  [6, 'no-better', 0],
+])(
+  'if a change survives every pause but flaps without one in %i of 10 runs, the advice is %s',
+  (flapping, verdict, cell) => {
+    const advice = adviceOn({}, [0, 1], (cell, run) =>
+      cell === 0 ? { pausedDeaths: 1, pausedFlaps: 6 } : { falseDeaths: Number(run < flapping) },
+    )
+    // In a day, 200 pauses cause six flaps each. One flap in a run of two minutes is 720 a day.
+    expect(advice.results.map(({ falsePositives }) => falsePositives.mean)).toEqual([1200, 72 * flapping])
+    expect(advice).toMatchObject({ verdict, recommended: { cell } })
+  },
+)
+
 test('a latency that ticks cannot express is stated', () => {
   expect(answerFor({ settings: { roundMs: 5000 } }, 1, [[50, 0]]).notes.at(-1)).toContain(
     '1 ms is simulated as 5 ms',

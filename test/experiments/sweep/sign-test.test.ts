@@ -30,6 +30,20 @@ test.each([
   expect(kindOf(pairs - minority - 1, minority + 1)).toBe('unclear')
 })
 
+test('a split of up to 50 pairs is clear exactly if a fair coin gives one as uneven at most 5 % of the time', () => {
+  // A row of Pascal's triangle, which counts the ways to get each number of heads.
+  let ways = [1, 5, 10, 10, 5, 1]
+  for (let pairs = 6; pairs <= 50; pairs++) {
+    ways = [...ways, 0].map((count, heads) => count + (ways[heads - 1] ?? 0))
+    let asUneven = 0
+    for (let minority = 0; minority < pairs / 2; minority++) {
+      asUneven += 2 * ways[minority]
+      const kind = asUneven / 2 ** pairs <= 0.05 ? 'lower' : 'unclear'
+      expect(kindOf(pairs - minority, minority), `${minority} of ${pairs}`).toBe(kind)
+    }
+  }
+})
+
 test('five runs are too few, and five pairs that differ may be chance', () => {
   expect([kindOf(5, 0), kindOf(5, 0, 95), kindOf(0, 0, 6)]).toEqual(['too-few-runs', 'unclear', 'unclear'])
 })
