@@ -94,6 +94,15 @@ test('what the user did during a race stays, while the question’s crash and ne
   expect(actions).toMatchObject([{ kind: 'freeze', node: 4 }])
 })
 
+test('a setting that the question changed stays as the user has set it since', async () => {
+  const { run, ask, playOut } = await open(OPENING)
+  await ask('protocol')
+  await run.rerun((base) => withSetting(base, 'latencyMaxTicks', 6, registry))
+  await playOut()
+  const [{ params }] = (await ask('fanout')).scenarios
+  expect(params).toEqual({ ...OPENING.params, latencyMaxTicks: 6 })
+})
+
 test.each(['fanout', 'protocol'])(
   'after %s and Stop comparing, a question gives the same two runs',
   async (earlier) => {
@@ -207,4 +216,19 @@ test.each(
   await ask('fanout')
   await ask('loss')
   expect(scenariosIn(run)).toContainEqual(changed)
+})
+
+test.each([
+  ['stays if the user has named that branch since', 'mine', true],
+  ['goes if it has only been watched', null, false],
+])('a race on the user’s own branch %s', async (_, name, isKept) => {
+  const { run, ask, playOut } = await open(OPENING)
+  await pause(run)
+  await playOut()
+  const { branch } = run.store.get()
+  const [raced] = (await ask('timeout')).scenarios
+  expect(run.store.get().branch).toBe(branch)
+  run.rename(branch, name)
+  await ask('fanout')
+  expect(scenariosIn(run).some(({ actions }) => actions.length === raced.actions.length)).toBe(isKept)
 })

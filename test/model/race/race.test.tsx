@@ -458,6 +458,17 @@ describe('a question', () => {
     )
   })
 
+  test('about another protocol starts over, unless that would put its crash before the user’s fault', async () => {
+    const killedMsWith = async (actions) => {
+      const { run } = await ask(scenarioOf({ ...OPENING, actions }), { name: 'protocol', value: 'swim' }, 400)
+      const scenario = run.store.get().wantedScenario
+      return scenario.actions.find(({ kind }) => kind === 'kill').at * msPerTick(scenario)
+    }
+    // The question is asked at 10 s.
+    expect(await killedMsWith([{ at: 380, kind: 'loss', percent: 5 }])).toBe(10_000)
+    expect(await killedMsWith([])).toBeLessThan(9500)
+  })
+
   test('is watched again without another undo step, and Redo repeats its setup', async () => {
     const proposal = proposalFor({ name: 'fanout', value: 2 }, OPENING, registry)
     const { run, playOut } = await ask(OPENING, proposal)
