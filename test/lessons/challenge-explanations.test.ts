@@ -406,3 +406,9 @@ slowTest.each([5, 10, 15])(
     }
   },
 )
+
+slowTest('halves that have removed only some of each other are said to have declared each other dead', () => {
+  const { scenario, trace, goal } = attempt('parted', split(46))
+  expect(new Set(sidesOf(factsOf(scenario, trace, goal.tick)).atHealing)).toEqual(new Set([DEAD, REMOVED]))
+  expect(goal.explanation.reasons).toEqual(['dead', 'silent'])
+})

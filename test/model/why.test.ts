@@ -299,6 +299,58 @@ test('a message that could not have brought the heartbeat is not blamed', async 
   expect(causesOf(run, 7, 3).flatMap(({ kind, node }) => (kind === 'lost' ? node : []))).toEqual([3])
 })
 
+/** From this tick on, no message reaches n7. */
+const deafFrom = (at) => ({ at, kind: 'loss', percent: 100, to: '7' })
+
+describe('a lost message is blamed for a timeout', () => {
+  /** Counts the lost messages among the reasons why n7 has timed n3 out. */
+  function countBlamed(run) {
+    const kinds = checkCauses(run, 7, 3)
+    expect(kinds.at(-1)).toBe('timed-out')
+    return kinds.filter((kind) => kind === 'lost').length
+  }
+
+  test.each([
+    ['if it had a newer timestamp', 60, 1],
+    ['but not if it had the same timestamp', 130, 0],
+  ])('%s', async (_, deafTick, count) => {
+    const run = await openAt(200, { actions: [{ at: 80, kind: 'freeze', node: 3 }, deafFrom(deafTick)] })
+    const { stamps } = frameAt(run.trace, 130)
+    expect(stamps[7 * 12 + 3] < stamps[3 * 12 + 3], 'n7 has missed the last timestamp').toBe(count > 0)
+    expect(countBlamed(run)).toBe(count)
+  })
+
+  test.each([
+    ['if it carried a list', 'push-pull', 1],
+    ['but not if it only asked for a list', 'pull', 0],
+  ])('%s', async (_, exchange, count) => {
+    // The requests of n7 are lost too, so nobody replies to it.
+    const actions = [{ at: 80, kind: 'partition', members: '7' }]
+    const run = await openAt(300, { params: { ...PARAMS, exchange, tFailMs: 4000 }, actions })
+    expect(countBlamed(run)).toBe(count)
+  })
+})
+
+describe('a false positive', () => {
+  async function causesAt(tick, actions) {
+    const kinds = checkCauses(await openAt(tick, { actions }), 7, 3)
+    expect(kinds.at(-1)).toBe('timed-out')
+    return kinds
+  }
+
+  test('names the member’s pause only if the observer has heard nothing from after it', async () => {
+    const pause = { at: 80, kind: 'freeze', node: 3, forTicks: 20 }
+    expect(await causesAt(200, [pause, deafFrom(100)])).toContain('stopped')
+    expect(await causesAt(300, [pause, deafFrom(200)])).not.toContain('stopped')
+  })
+
+  test('names the observer’s restart only if it has heard nothing of the member since', async () => {
+    const restarted = [kill(80, 7), { ...restart(100, 7), memory: true }]
+    expect(await causesAt(200, [...restarted, deafFrom(100)])).toContain('restarted')
+    expect(await causesAt(300, [...restarted, deafFrom(200)])).not.toContain('restarted')
+  })
+})
+
 describe('the explained node', () => {
   const beliefOf = (run, node) => run.frame.beliefs[node * 12 + topicOf(run).member]
   const chartedOf = (run) => readAges({ run, frame: run.frame, t: en }, topicOf(run).member).emphasised
@@ -340,4 +392,15 @@ describe('the explained node', () => {
     selected.viewState.dispatch({ type: 'select', node: 7 })
     expect([await openAt(140, {}), split, selected].map(explainedObserverOf)).toEqual([null, null, null])
   })
+})
+
+test('in a partition, a node is explained only on the dial, which is about one member', async () => {
+  const run = await openAt(240, { actions: [{ at: 80, kind: 'partition', members: '0-5' }] })
+  expect(explainedObserverOf(run)).toBeNull()
+  run.viewState.set({ arrange: 'age' })
+  await drawAt(run, 241)
+  const isOnFirstSide = (node) => node <= 5
+  const observer = explainedObserverOf(run)
+  expect(observer).not.toBeNull()
+  expect(isOnFirstSide(observer)).toBe(!isOnFirstSide(topicOf(run).member))
 })
