@@ -56,3 +56,21 @@ test.each([
   const old = { ...shared, scenario: scenarioOf(raw), ...link }
   expect(checkSharedDigest({ ...old, digest: here, rules: RULES_EDITION }, old).error?.code).toBe(code)
 })
+
+/** Returns the warning for a link of edition 7 that opens at the start of its run. */
+function warningFor(raw: object) {
+  const old = { ...shared, scenario: scenarioOf(raw), tick: 0, rules: 7 }
+  return checkSharedDigest({ ...old, rules: RULES_EDITION }, old).error?.code
+}
+
+test('an old link to SWIM warns of late kills only if they leave a node alone', () => {
+  const killing = (...nodes: number[]) =>
+    warningFor({ protocol: 'swim', nodes: 4, actions: nodes.map((node) => ({ ...kill, at: 400, node })) })
+  expect([killing(1, 2), killing(1, 2, 3)]).toEqual([undefined, 'corrected-rules'])
+})
+
+test('an old link to a central monitor warns of a fault until the end of the second round', () => {
+  const killingAt = (at: number) =>
+    warningFor({ protocol: 'central', params: { ticksPerRound: 10 }, actions: [{ ...kill, at }] })
+  expect([19, 20].map(killingAt)).toEqual(['corrected-rules', undefined])
+})

@@ -341,6 +341,16 @@ describe('a central monitor', () => {
     expect([...other.state.beliefs]).toEqual([LIVE, LIVE, LIVE])
   })
 
+  test('declares a member that has never called dead once more than T_fail has passed since its start', () => {
+    const beliefAt = (clockMs: number) => {
+      const monitor = isolatedNode(central, { nodes: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
+      monitor.at(clockMs, 1000)
+      monitor.tick()
+      return monitor.state.beliefs[1]
+    }
+    expect([51_000, 51_001].map(beliefAt)).toEqual([UNKNOWN, DEAD])
+  })
+
   test('replies with nine bytes per known member, and declares a leaving member dead', () => {
     const monitor = isolatedNode(central, { nodes: 4, clockMs: 50_000 })
     const [first] = monitor.hear(1, kind(central, 'request'), list({ 1: 7 }, 4))

@@ -26,3 +26,20 @@ test('in the paper a node that has deleted all others forgets them and its confi
   expect(state.beliefs[1], 'at the incarnation of its confirm').toBe(LIVE)
   expect([called(1), called(1, 2)], 'until it has met every seed again').toEqual([undefined, 2])
 })
+
+test('in the paper a node that has been alone accepts a confirm from before a member’s earlier return', () => {
+  const member = memberOf({ nodes: 3 })
+  const { state, settings, env } = member
+  const isAliveAfter = (update): boolean => {
+    applyUpdate(state, update, settings, env)
+    return state.beliefs[1] === LIVE
+  }
+  const confirm = (incarnation: number) => accusationUpdate('dead', 1, incarnation, 2)
+  knows(member, 1, 0)
+  const updates = [confirm(0), aliveUpdate(1, 3, 0, 0), confirm(0), confirm(3)]
+  expect(updates.map(isAliveAfter)).toEqual([false, true, true, false])
+
+  member.beginPeriod()
+  // The member has restarted in the meantime, and so counts from zero again.
+  expect([aliveUpdate(1, 0, 0, 0), confirm(0)].map(isAliveAfter)).toEqual([true, false])
+})
