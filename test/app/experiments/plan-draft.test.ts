@@ -203,6 +203,21 @@ test('a cluster with another protocol is renamed, and the other cluster stays', 
   })
 })
 
+// At 250 ms a round, heartbeats get 20 rounds among 12 nodes, 24 among 64, and 56 in a line of 12.
+test.each([
+  ['nodes', [5, 12], 5000],
+  ['nodes', [5, 64, 12], 6000],
+  ['topology', ['full'], 5000],
+  ['topology', ['full', 'line', 'ring'], 14_000],
+])(
+  'across %s %j, another protocol gets the timeout that the slowest cluster needs',
+  (name, values, tFailMs) => {
+    const draft = { version: 1, measure: 'calm', scenario: { nodes: 12 }, across: { name, values } }
+    const { cells } = measured(withProtocol(draft, null, 'heartbeats', registry, draft))
+    expect(cells.map(({ scenario }) => scenario.params.tFailMs)).toEqual(values.map(() => tFailMs))
+  },
+)
+
 test.each(QUESTIONS)('the $name question loses its answer with its plan', ({ text }) => {
   expect(findReadyMadeQuestion(planText(planOfDraft({ ...planDraftOf(text), trials: 100 })))).toBeUndefined()
 })

@@ -128,6 +128,15 @@ test('the other protocol has the timeout that the user left it with, and not thi
   expect(timeoutOf('timestamps')).toBe(1000)
 })
 
+test('beside a longer round, a timeout that the user has set stays, and the menu’s keeps its number of rounds', () => {
+  const slow = scenarioOf({ protocol: 'swim', nodes: 12, params: { roundMs: 1000 } })
+  const menu = fromMenu('heartbeats', 12)
+  const own = scenarioOf(withSetting(menu, 'tFailMs', 7000, WORKER_REGISTRY))
+  const timeoutOf = (heartbeats) => raceOf(slow, 'heartbeats', { heartbeats })[1].params.tFailMs
+  expect(menu.params).toMatchObject({ roundMs: 250, tFailMs: 5000 })
+  expect([own, menu].map(timeoutOf)).toEqual([7000, 20_000])
+})
+
 test('when a race goes on at another size, both timeouts follow it', async () => {
   const run = openLocalRun(opening)
   const { difference } = proposalFor({ name: 'protocol', value: 'heartbeats' }, opening, WORKER_REGISTRY)
