@@ -115,5 +115,5 @@ test('it rarely claims a difference between two seeds of one cluster', { timeout
   expect(signTests.filter(({ lower, higher }) => lower + higher >= 6).length).toBeGreaterThan(
     signTests.length / 2,
   )
-  expect(signTests.filter(isClear).length / verdicts.length).toBeLessThanOrEqual(0.05)
+  expect(signTests.filter(isClear).length / signTests.length).toBeLessThanOrEqual(0.05)
 })
