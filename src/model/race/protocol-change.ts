@@ -6,7 +6,8 @@
 import type { ProtocolSettings } from '../../session/commands/new-cluster.ts'
 import { comparisonScenario, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { withLinkedChanges, withoutLinkedChanges } from '../../session/original-system.ts'
-import { LATENCY, NETWORK, paramsForProtocol } from '../../session/rerun/other-protocol.ts'
+import { NETWORK, paramsForProtocol } from '../../session/rerun/other-protocol.ts'
+import { LATENCY } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 

@@ -1,4 +1,6 @@
 /** Finds the user's own cluster: the run without what a comparison's latest question has added to it. */
+
+import { LATENCY } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { UndoStep } from '../branches.ts'
 import type { RunState } from '../state.ts'
@@ -24,8 +26,12 @@ export function ownClusterOf(
   if (!step?.raced || step.scenario.protocol !== now.protocol) return now
   if (step === history.at(-1)) return step.scenario
   const { scenario: after, fault } = step.raced
+  const isChangedSince = (name: string): boolean => now.params[name] !== after.params[name]
+  // The latency's parameters depend on each other. Restoring only some would change the user's value, or be invalid.
+  const isUsers = (name: string): boolean =>
+    LATENCY.includes(name) ? LATENCY.some(isChangedSince) : isChangedSince(name)
   const changes = Object.entries(step.scenario.params)
-    .filter(([name, value]) => after.params[name] !== value && now.params[name] === after.params[name])
+    .filter(([name, value]) => after.params[name] !== value && !isUsers(name))
     .map(([name, value]) => ({ name, value }))
   const hasFault = fault && !hasSwitchedSince(step, history) && indexOfAction(now.actions, fault) >= 0
   const without = hasFault ? [fault, ...restartAfter(fault, now)] : []

@@ -1,10 +1,8 @@
 /** The settings with which a protocol opens from the menu, and those with which it races against another. */
 import {
   CLUSTER_PARAMETERS,
-  LATENCY_MAX_TICKS,
-  LATENCY_MIN_TICKS,
+  LATENCY,
   ROUND_MS,
-  TICKS_PER_ROUND,
   TOPOLOGY,
 } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
@@ -12,13 +10,6 @@ import { findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { isChosenByUser, type ProtocolSettings, settingsFor, withSettings } from '../commands/new-cluster.ts'
 import { defaultScenario } from '../session.ts'
-
-/** The parameters that together set the latency. */
-export const LATENCY: readonly string[] = [
-  TICKS_PER_ROUND.name,
-  LATENCY_MIN_TICKS.name,
-  LATENCY_MAX_TICKS.name,
-]
 
 /** The parameters that describe the round and the network, and not the protocol. */
 export const NETWORK: readonly string[] = [...CLUSTER_PARAMETERS, TOPOLOGY].map(({ name }) => name)

@@ -1,6 +1,7 @@
 /** Each question starts from the user's own cluster, whatever was asked before. */
 import { describe, expect, test } from 'vitest'
 import { withSetting } from '../../../src/app/playground/controls/changes.ts'
+import { latencyMs } from '../../../src/model/race/protocol-change.ts'
 import { askQuestion } from '../../../src/model/race/start-race.ts'
 import { suggestionsFor } from '../../../src/model/race/suggestions.ts'
 import { ownClusterOf } from '../../../src/session/comparison/own-cluster.ts'
@@ -94,14 +95,21 @@ test('what the user did during a race stays, while the question’s crash and ne
   expect(actions).toMatchObject([{ kind: 'freeze', node: 4 }])
 })
 
-test('a setting that the question changed stays as the user has set it since', async () => {
-  const { run, ask, playOut } = await open(OPENING)
-  await ask('protocol')
-  await run.rerun((base) => withSetting(base, 'latencyMaxTicks', 6, registry))
-  await playOut()
-  const [{ params }] = (await ask('fanout')).scenarios
-  expect(params).toEqual({ ...OPENING.params, latencyMaxTicks: 6 })
-})
+// The opening run's minimum is 4 ticks, so a maximum of 3 could not be combined with it.
+test.each([3, 6])(
+  'a latency of up to %i ticks, set during a race, stays as long as it was',
+  async (ticks) => {
+    const { run, ask, playOut } = await open(OPENING)
+    await ask('protocol')
+    await run.rerun((base) => withSetting(base, 'latencyMaxTicks', ticks, registry))
+    await playOut()
+    const chosenMs = latencyMs(run.store.get().scenario)
+    expect(chosenMs[1]).toBe(ticks * 12.5)
+    const own = ownClusterOf(run.store.get(), registry)
+    expect(latencyMs(own)).toEqual(chosenMs)
+    expect(own.actions).toEqual([])
+  },
+)
 
 test.each(['fanout', 'protocol'])(
   'after %s and Stop comparing, a question gives the same two runs',

@@ -10,8 +10,9 @@ import {
   comparisonScenario,
   NO_DIFFERENCE,
 } from '../../../src/session/comparison/comparison.ts'
-import { LATENCY, paramsForProtocol } from '../../../src/session/rerun/other-protocol.ts'
+import { paramsForProtocol } from '../../../src/session/rerun/other-protocol.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
+import { LATENCY } from '../../../src/sim/core/parameters/cluster-parameters.ts'
 import { detectsFailures, findProtocol } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'

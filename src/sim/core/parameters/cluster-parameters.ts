@@ -37,6 +37,13 @@ export const LATENCY_MAX_TICKS = number('latencyMaxTicks', {
   maximum: MAXIMUM_LATENCY_TICKS,
 })
 
+/** The names of the parameters that together set the latency. */
+export const LATENCY: readonly string[] = [
+  TICKS_PER_ROUND.name,
+  LATENCY_MIN_TICKS.name,
+  LATENCY_MAX_TICKS.name,
+]
+
 /** Round timing, network latency and the number of seeds. */
 export const CLUSTER_PARAMETERS = [
   ROUND_MS,
