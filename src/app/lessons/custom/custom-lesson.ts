@@ -29,7 +29,7 @@ import { pageUrl } from '../../route.ts'
 export type { LessonJson }
 
 /** A validated custom lesson with its texts. */
-interface CustomLesson {
+export interface CustomLesson {
   readonly title: string
   readonly lesson: Lesson
   readonly texts: LessonText

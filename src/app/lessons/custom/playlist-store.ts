@@ -5,7 +5,7 @@ import { createStore, type Watched } from '../../../session/store.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
 import { type InputError, ok, type Result } from '../../../sim/core/result.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
-import { customLessonFragment, readCustomLessonFragment } from './custom-lesson.ts'
+import { type CustomLesson, customLessonFragment, readCustomLessonFragment } from './custom-lesson.ts'
 import { completeStop, type Stop } from './stops.ts'
 
 export interface Playlist {
@@ -19,7 +19,7 @@ interface PlaylistState {
   readonly playlist: Playlist
   readonly past: readonly Playlist[]
   readonly future: readonly Playlist[]
-  /** Why the last change was refused, or why the stored playlist could not be read. */
+  /** Why the last change was refused, or why the stored playlist could not be read or may now run differently. */
   readonly error: InputError | null
   /** False if the browser refused to store it. */
   readonly isStored: boolean
@@ -90,10 +90,8 @@ export function createPlaylistStore(
     title: lesson && lesson.title !== UNTITLED ? lesson.title : '',
     stops: lesson?.questions.map((stop) => ({ ...stop, id: ++lastId })) ?? [],
   })
-  const read = (fragment: string): Result<LessonJson | null> => {
-    const lesson = fragment === '' ? null : readCustomLessonFragment(fragment, registry)
-    return lesson?.ok === false ? lesson : ok(lesson?.value.written ?? null)
-  }
+  const read = (fragment: string): Result<CustomLesson | null> =>
+    fragment === '' ? ok(null) : readCustomLessonFragment(fragment, registry)
   const replaced = (): string[] => storage().getItem(REPLACED_KEY)?.split('\n') ?? []
   /** Overwrites only an earlier state of the same playlist. Anything else, readable or not, is kept first. */
   const write = (id: number, fragment: string): void => {
@@ -142,12 +140,14 @@ export function createPlaylistStore(
       // All that another tab does between two changes in this one is one undo step.
       const isStep = stops().length > 0 && lastEdit !== OTHER_TAB
       if (isStep) lastEdit = OTHER_TAB
-      const adopted = fromLesson(stored.value)
+      const adopted = fromLesson(stored.value?.written ?? null)
+      const corrected = stored.value?.warnings.find(({ code }) => code === 'corrected-rules')
       known = { id: adopted.id, fragment }
       store.set({
         playlist: adopted,
         past: isStep ? [...past, playlist].slice(-MAX_UNDO_STEPS) : past,
         future: [],
+        ...(corrected && { error: corrected }),
       })
     } catch {
       store.set({ isStored: false })
@@ -158,7 +158,9 @@ export function createPlaylistStore(
     const lessons = replaced()
       .filter((fragment) => fragment !== known.fragment)
       .map(read)
-    store.set({ past: lessons.flatMap((one) => (one.ok && one.value ? [fromLesson(one.value)] : [])) })
+    store.set({
+      past: lessons.flatMap((one) => (one.ok && one.value ? [fromLesson(one.value.written)] : [])),
+    })
   }
 
   return {

@@ -315,3 +315,20 @@ test.each([{}, { question: 'Who?', form }])(
     expect(Math.min(...ticks)).toBe(20)
   },
 )
+
+test.each([
+  [7, 'restart', 'corrected-rules'],
+  [7, 'kill', undefined],
+  [8, 'restart', undefined],
+])('a SWIM playlist stored under edition %i, with a %s, opens whole and reports %s', (rules, kind, code) => {
+  const actions = [
+    { at: 200, kind: 'kill', node: 3 },
+    { at: 700, kind, node: kind === 'kill' ? 2 : 3 },
+  ]
+  const questions = [{ scenario: { protocol: 'swim', nodes: 5, actions }, asked: 1000, scene: 'A caption' }]
+  const link = writeLink('ask', JSON.stringify({ rules, version: 1, title: 'a', questions }))
+  const storage = { getItem: (key) => (key === PLAYLIST_KEY ? link : null), setItem() {} }
+  const { playlist, error } = createPlaylistStore(WORKER_REGISTRY, () => storage).get()
+  expect(playlist.stops).toMatchObject(questions)
+  expect(error?.code).toBe(code)
+})
