@@ -15,11 +15,19 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { slowTest } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
-import { act, attempt, both, delayed, range, skew, split, splitAndHeal } from './challenge-support.ts'
+import {
+  act,
+  attempt,
+  both,
+  delayed,
+  range,
+  skew,
+  split,
+  splitAndHeal,
+  underLoss,
+} from './challenge-support.ts'
 
 const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000 }
-/** A move that puts another loss in the place of the challenge's own. */
-const otherLoss = (fields) => ({ ...act('loss', { at: -10, ...fields }), replaces: true })
 const SAFE = { tFailMs: 5000, fanout: 2 }
 
 const startingAction = (offer) =>
@@ -70,9 +78,7 @@ const IDEAS = {
   parted: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(50, 90), side()),
   reunion: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(14, 36), side()),
   lifeguard: ({ between }) => delayed(between(5, 19), String(between(0, 11))),
-  lossy: ({ between }) => ({
-    params: { tFailMs: 500 * between(7, 10), fanout: between(2, 4) },
-  }),
+  lossy: ({ between }) => underLoss({ tFailMs: 500 * between(7, 10), fanout: between(2, 4) }),
   thrifty: ({ between }) => ({
     params: { roundMs: 50 * between(20, 22), tFailMs: 100 * between(100, 119), fanout: 3 },
   }),
@@ -227,17 +233,18 @@ test.each([
   ['lifeguard', 'few', delayed(1)],
   ['lifeguard', 'control', delayed(40)],
   ['lifeguard', 'forbidden', split(0)],
-  ['lossy', 'won', { params: SAFE }],
-  ['lossy', 'won', { params: { tFailMs: 3750 } }],
-  ['lossy', 'won', { params: { tFailMs: 4000 } }],
-  ['lossy', 'alarm', {}],
-  ['lossy', 'won', { ...otherLoss({ percent: 20, at: -210, forTicks: 1000 }), params: SAFE }],
-  ['lossy', 'won', { ...otherLoss({ percent: 20, to: '0-11' }), params: SAFE }],
-  ['lossy', 'loss', otherLoss({ percent: 20, to: '0-10' })],
-  ['lossy', 'alarm', otherLoss({ percent: 20 })],
-  ['lossy', 'unlisted', act('loss', { percent: 100, at: -210 })],
-  ['lossy', 'loss', act('heal', { at: 10 })],
-  ['lossy', 'loss', otherLoss({ percent: 10 })],
+  ['lossy', 'won', underLoss(SAFE)],
+  ['lossy', 'won', underLoss({ fanout: 2 })],
+  ['lossy', 'won', underLoss({ tFailMs: 3750 })],
+  ['lossy', 'won', underLoss({ tFailMs: 4000 })],
+  ['lossy', 'alarm', underLoss({})],
+  ['lossy', 'loss', { params: SAFE }],
+  ['lossy', 'won', underLoss(SAFE, { at: -200, forTicks: 1000 })],
+  ['lossy', 'won', underLoss(SAFE, { to: '0-11' })],
+  ['lossy', 'loss', underLoss({}, { to: '0-10' })],
+  ['lossy', 'unlisted', underLoss({}, { percent: 100, at: -200 })],
+  ['lossy', 'loss', both(underLoss({}), act('heal', { at: 20 }))],
+  ['lossy', 'loss', underLoss({}, { percent: 10 })],
   ['lossy', 'timeout', { params: { tFailMs: 60_000 } }],
   ['thrifty', 'won', { params: { ...ONCE_A_SECOND, fanout: 3 } }],
   ['thrifty', 'bytes', { params: { ...ONCE_A_SECOND, fanout: 5 } }],
@@ -257,7 +264,7 @@ test('a fault after the goal does not undo it', () => {
 })
 
 test('the moment of a false positive shows the observer’s entry for the member', () => {
-  const { miss } = attempt('lossy', {}).goal
+  const { miss } = attempt('lossy', underLoss({})).goal
   const { observer, node } = miss.figures
   expect(viewOfMiss(miss)).toEqual({ selected: observer.value, focus: node.value, topic: 'member' })
 })

@@ -20,11 +20,13 @@ interface Props extends RunProps {
   /** Whether the attempt has had the one action that it may have. The fields can always be set for the next one. */
   readonly isUsedUp: boolean
   readonly isLost: boolean
+  /** Whether the action only sets up the attempt, and sliders decide it. */
+  readonly isSetup: boolean
   /** Hides it, and keeps what the student has entered. */
   readonly hidden: boolean
 }
 
-export function ChallengeActions({ run, offers, isUsedUp, isLost, hidden }: Props) {
+export function ChallengeActions({ run, offers, isUsedUp, isLost, isSetup, hidden }: Props) {
   const t = useMessages()
   const card = CHALLENGE_CARD[t.language]
   const { nodes, params } = useRun(run, (state) => state.scenario)
@@ -41,7 +43,11 @@ export function ChallengeActions({ run, offers, isUsedUp, isLost, hidden }: Prop
   // The fields offer only existing nodes, so an error concerns the last one: a value, or a link's other end.
   const error = read.ok ? null : read.error
   const canAct = !isLost && !isUsedUp
-  const howToGoOn = isUsedUp ? card.usedUp : card.howToAct
+  const howToGoOn = (): string => {
+    if (isSetup) return isUsedUp ? card.applied : card.applyFirst
+    if (isLost) return card.howToRetry
+    return isUsedUp ? card.usedUp : card.howToAct
+  }
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     if (canAct && read.ok) void run.inject(action)
@@ -83,8 +89,8 @@ export function ChallengeActions({ run, offers, isUsedUp, isLost, hidden }: Prop
         <Icon name="bolt" />
         {read.ok ? actionLabel(t.faultMessages, read.value, params) : lookUpLabel(card.offers, offer.name)}
       </button>
-      <p className="note">{isLost ? card.howToRetry : howToGoOn}</p>
-      {!isLost && <Remedies run={run} />}
+      <p className="note">{howToGoOn()}</p>
+      {!isLost && !isSetup && <Remedies run={run} />}
     </form>
   )
 }

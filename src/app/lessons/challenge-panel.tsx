@@ -62,7 +62,8 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const isWon = reachedTick !== null && withstands === true
   // Before the first action there is no attempt to comment on.
   const hasPlayed = usePlayer(run, ({ cursorTick }) => cursorTick > (challenge.startTick ?? 0))
-  const needsNoAction = challenge.sliders !== undefined || typeof goal?.tick === 'number'
+  const hasSliders = challenge.sliders !== undefined
+  const needsNoAction = hasSliders || typeof goal?.tick === 'number'
   const isUnderWay = actions > 0 || (hasPlayed && needsNoAction)
   const miss = goal?.miss?.isFinal || isUnderWay ? goal?.miss : undefined
   const isLost = miss?.isFinal === true || (reachedTick !== null && withstands === false)
@@ -122,7 +123,8 @@ function OpenChallenge({ run, challenge }: OpenProps) {
           <ChallengeActions
             run={run}
             offers={challenge.offers}
-            isUsedUp={challenge.takesOneFault === true && actions > 0}
+            isUsedUp={(challenge.takesOneFault === true || hasSliders) && actions > 0}
+            isSetup={hasSliders}
             isLost={isLost}
             hidden={isWon}
           />

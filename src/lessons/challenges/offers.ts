@@ -25,6 +25,13 @@ export const slow = (node: number, every: number): Offer =>
 
 export const cut = (from: number, to: number): Offer => plain('cut', member('from', from), member('to', to))
 
+/** Its share is fixed by the challenge's goal, so it has no field. */
+export const loss = (percent: number): Offer => ({
+  name: 'loss',
+  fields: [],
+  action: () => ({ kind: 'loss', percent }),
+})
+
 export const setClock = (node: number, aheadMs: number): Offer =>
   plain(
     'offset',

@@ -18,6 +18,7 @@ import {
 import type { ScenarioTrace } from '../lesson.ts'
 import { durationBetween, tickAfterDetection } from '../trace-queries.ts'
 import { oldestTimestamp } from './causes.ts'
+import { loss } from './offers.ts'
 import { changesBetween, entriesAt, pairFigures, rangeAround, ticksIn } from './queries.ts'
 
 const JOIN_MS = 10_000
@@ -25,7 +26,7 @@ const JOIN_MS = 10_000
 const LOSSY_MS = 25_000
 const MIN_LOSS_PERCENT = 20
 const MAX_TIMEOUT_MS = 5000
-const LOSSY_START = { tick: 200, tFailMs: 2500, messagesPerSecond: 4 }
+const LOSSY_START = { tFailMs: 2500, messagesPerSecond: 4 }
 const FANOUT = { name: 'fanout', minimum: 1, maximum: 6, step: 1 }
 
 /** Returns how much a node sent per second on average, up to a tick. */
@@ -84,16 +85,12 @@ function explainLossy(played: ScenarioTrace, fromTick: number, endTick: number):
 /** Lose at least a fifth of all messages, with no false positive. */
 export const lossy: Challenge = {
   name: 'lossy',
-  scenario: {
-    nodes: 12,
-    seed: 7,
-    params: { tFailMs: LOSSY_START.tFailMs },
-    actions: [{ at: LOSSY_START.tick, kind: 'loss', percent: MIN_LOSS_PERCENT }],
-  },
+  // Adding the loss is the player's move. If the scenario had it too, a program that adds it would get two losses.
+  scenario: { nodes: 12, seed: 7, params: { tFailMs: LOSSY_START.tFailMs } },
   viewState: { view: 'graph' },
-  // One round into the loss, so that the page shows it as in force.
-  startTick: LOSSY_START.tick + 10,
+  startTick: 200,
   roundsPerSecond: 8,
+  offers: [loss(MIN_LOSS_PERCENT)],
   sliders: [{ name: 'tFailMs', minimum: 500, maximum: MAX_TIMEOUT_MS, step: 250 }, FANOUT],
   allows: ({ kind }) => kind === 'loss',
   goal(attempt) {
@@ -101,15 +98,15 @@ export const lossy: Challenge = {
     // An unlimited timeout would avoid false positives trivially.
     if (Number(scenario.params.tFailMs) > MAX_TIMEOUT_MS) return failed('timeout')
     const duration = ticksIn(attempt, LOSSY_MS)
-    const loss = faults.find(
+    const fault = faults.find(
       ({ action, from, until }) =>
         losesEverywhere(action, MIN_LOSS_PERCENT, scenario.nodes) && until - from >= duration,
     )
-    if (!loss) return unmet('loss')
-    const endTick = loss.from + duration
+    if (!fault) return unmet('loss')
+    const endTick = fault.from + duration
     // New settings start the run again. Nodes that never meet would have no false positives either.
-    const joinedTick = Math.max(loss.from, ticksIn(attempt, JOIN_MS))
-    for (const change of changesBetween(attempt, loss.from, Math.min(now, endTick)))
+    const joinedTick = Math.max(fault.from, ticksIn(attempt, JOIN_MS))
+    for (const change of changesBetween(attempt, fault.from, Math.min(now, endTick)))
       if (change.from === LIVE && isFailed(change.belief))
         return failed('alarm', change.tick + 1, pairFigures(change))
     const unknown =
@@ -118,7 +115,7 @@ export const lossy: Challenge = {
     if (now < endTick) return { ...unmet('waiting'), tick: endTick }
     const missing = entriesAt(attempt, endTick).find(({ belief }) => belief !== LIVE)
     if (missing) return failed('unlisted', endTick, pairFigures(missing))
-    return goalReachedAt(endTick, explainLossy(attempt, loss.from, endTick))
+    return goalReachedAt(endTick, explainLossy(attempt, fault.from, endTick))
   },
 }
 

@@ -12,6 +12,7 @@ const offers: ByName<string> = {
   delayOutgoing: 'Delay outgoing',
   offset: 'Set a clock',
   drift: 'Let it drift',
+  loss: 'Lose messages',
 }
 
 /** By action: what its fields do not say. */
@@ -29,6 +30,8 @@ export const enChallengeCard = {
   howToAct: 'Apply an action, then press Play.',
   usedUp: 'Only one action is allowed. Press Play, or start again.',
   howToRetry: 'Start again to try other values.',
+  applyFirst: 'Apply this first.',
+  applied: 'Your action stays until you start again.',
   howToTune: 'Move a slider, then press Play.',
   howToRetune: 'Move a slider to try other values.',
   offers,
@@ -254,9 +257,9 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   lossy: {
-    goal: 'This network loses 20% of all messages. Find settings with which it gets through 25 seconds without a false positive. The timeout may be at most 5 seconds.',
+    goal: 'Lose 20% of all messages, and find settings with which the cluster gets through 25 seconds without a false positive. The timeout may be at most 5 seconds.',
     hint: 'A false positive needs every path of a new timestamp to fail. What gives it more paths, or more time?',
-    solution: 'Raise the fanout to 2, or the timeout to 5 seconds. Each has its price.',
+    solution: 'Apply the loss. Then raise the fanout to 2, or the timeout to 5 seconds. Each has its price.',
     why: {
       longer: 'A longer timeout gives a fresh timestamp more time to arrive.',
       more: 'More messages give a fresh timestamp more paths around the losses.',
@@ -271,7 +274,7 @@ export const enChallenges: ByName<ChallengeText> = {
       ...TUNING,
       forbidden: 'You used a fault other than loss.',
       timeout: 'The timeout is longer than 5 seconds.',
-      loss: 'The network no longer loses 20% of the messages on all links for 25 seconds.',
+      loss: 'This run has no loss of 20% that covers all links and lasts 25 seconds.',
     },
   },
 }

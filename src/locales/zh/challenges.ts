@@ -7,6 +7,8 @@ export const zhChallengeCard: typeof enChallengeCard = {
   howToAct: '先执行操作，再点击“播放”。',
   usedUp: '只能执行一个操作。请点击“播放”，或重新开始。',
   howToRetry: '重新开始后，可以换个值再试。',
+  applyFirst: '请先执行这个操作。',
+  applied: '你的操作会一直保留，直到重新开始。',
   howToTune: '先拖动滑块，再点击“播放”。',
   howToRetune: '拖动滑块，可以换个值再试。',
   offers: {
@@ -20,6 +22,7 @@ export const zhChallengeCard: typeof enChallengeCard = {
     delayOutgoing: '延迟发送',
     offset: '拨动时钟',
     drift: '时钟漂移',
+    loss: '丢包',
   },
   notes: {
     offset: '负数表示拨慢。',
@@ -233,9 +236,9 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   lossy: {
-    goal: '这个网络丢失 20% 的消息。请找到一组设置，使它连续 25 秒不出现误报。超时最多 5 秒。',
+    goal: '让网络丢失 20% 的消息，再找到一组设置，使集群连续 25 秒不出现误报。超时最多 5 秒。',
     hint: '只有新时间戳的所有传播路径都失败，才会误报。怎样给它更多路径或更多时间？',
-    solution: '把扇出增大到 2，或把超时延长到 5 秒。两者各有代价。',
+    solution: '先加上丢包，再把扇出增大到 2，或把超时延长到 5 秒。两者各有代价。',
     why: {
       longer: '超时更长，新时间戳就有更多时间送达。',
       more: '消息更多，新时间戳就有更多路径绕过丢包。',
@@ -250,7 +253,7 @@ export const zhChallenges: ByName<ChallengeText> = {
       ...TUNING,
       forbidden: '你使用了丢包以外的故障。',
       timeout: '超时超过了 5 秒。',
-      loss: '网络已不再满足“所有链路连续 25 秒丢失 20% 的消息”。',
+      loss: '本次运行不满足“所有链路连续 25 秒丢失 20% 的消息”。',
     },
   },
 }
