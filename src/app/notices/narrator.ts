@@ -1,9 +1,12 @@
 /** Decides what a screen reader is told about a run, given what it has been told already. */
 import type { Messages } from '../../locales/index.ts'
+import { readMemberLists } from '../../model/lists/rows.ts'
 import { readCluster } from '../../model/read.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { describeFailedSearch, stepAtCursor } from '../../model/simulated/current-step.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
+import { ringedNodeOf } from '../../model/simulated/ringed-node.ts'
+import { readWhy } from '../../model/why/sentences.ts'
 import type { PlayerState } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
@@ -30,6 +33,7 @@ interface Shown {
 export function createNarrator(run: Run): (shown: Shown) => string {
   let last = { motion: motionOf(run.player.store.get()), tick: 0, prompt: NO_PROMPT }
   let lastReport = run.player.store.get().report
+  const explain = createExplainer(run)
   return ({ feed, tick, prompt, t }) => {
     const motion = motionOf(run.player.store.get())
     const hasStepped = motion !== last.motion && typeof motion === 'number'
@@ -48,7 +52,7 @@ export function createNarrator(run: Run): (shown: Shown) => string {
     if (!isNewPrompt || !prompt.isNarration) {
       const events = hasStepped ? passed.filter((event) => !isInCaption(run, event)) : passed
       sentences.push(describeEvents(feed, events, t))
-      if (hasStepped) sentences.push(readCluster(run, t)?.caption().text ?? '')
+      if (hasStepped) sentences.push(readCluster(run, t)?.caption().text ?? '', explain(t))
     }
     const { report } = run.player.store.get()
     if (!hasStepped && report !== lastReport) sentences.push(describeFailedSearch(run, t) ?? '')
@@ -57,6 +61,26 @@ export function createNarrator(run: Run): (shown: Shown) => string {
     if (isNewPrompt || isRepeated || prompt.action !== last.prompt.action) sentences.push(prompt.action)
     last = { motion, tick, prompt }
     return sentences.filter(Boolean).join(' ')
+  }
+}
+
+/** Creates a function that returns the side panel's account of why a node believes what it does, unless that is no news. */
+function createExplainer(run: Run): (t: Messages) => string {
+  let lastPath = ''
+  return (t) => {
+    // A lesson has no such account, which could give its answer away.
+    const { explained } = ringedNodeOf(run.viewState).get()
+    if (explained === null) {
+      lastPath = ''
+      return ''
+    }
+    const { heading, sentences } = readWhy(run, readMemberLists(run, t), explained, topicOf(run).member, t)
+    // The sentence about the present counts down, so it would make every step news.
+    const past = sentences.filter(({ time }) => time !== null)
+    const path = JSON.stringify([heading, past.map(({ time, text }) => [time, text])])
+    if (path === lastPath) return ''
+    lastPath = path
+    return [t.happened.joined([heading]), ...sentences.map(({ text }) => text)].join(' ')
   }
 }
 

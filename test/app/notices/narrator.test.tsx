@@ -5,6 +5,7 @@ import { en as t } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { readCluster } from '../../../src/model/read.ts'
 import { useEventFeed } from '../../../src/model/simulated/event-feed.ts'
+import { ringedNodeOf } from '../../../src/model/simulated/ringed-node.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -91,6 +92,20 @@ test('a prompt that tells a detection replaces the caption, for that step only',
   expect(hear(prompt)).toBe('round 13, 3.25 s. Each node marked n4 stale.')
   await run.player.step(1)
   expect(hear(prompt)).toContain('n4 is down')
+})
+
+test('the side panel’s reasons are said at rest, and again only when they have changed', async () => {
+  const { run, hear } = await beforeDetection()
+  ringedNodeOf(run.viewState).set({ explained: 0 })
+  await drawAt(run, 118)
+  expect(hear()).toMatch(/Why n0 still thinks n4 is alive\. n4 wrote a timestamp/)
+  await drawAt(run, 119)
+  expect(hear()).not.toContain('Why')
+  await drawAt(run, 130)
+  run.player.play()
+  expect(hear()).not.toContain('Why')
+  run.player.pause()
+  expect(hear()).toMatch(/Why n0 presumes n4 dead\. .*n4 was killed\./)
 })
 
 test('during a failure, a node’s name says what it believes about the member', async () => {
