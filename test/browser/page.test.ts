@@ -1,4 +1,4 @@
-import type { Locator, Page, Response } from '@playwright/test'
+import type { Page, Response } from '@playwright/test'
 import { switchToChinese } from './controls.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
@@ -82,13 +82,7 @@ test('a node is killed by keyboard alone, and all others detect it in time @smok
   await call(page, 'step', SPREAD_ROUNDS)
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '')
   for (let i = 0; i < 40 && !(await focused()).startsWith('n0,'); i++) await page.keyboard.press('Tab')
-  const placeOf = async (node: Locator) => (await node.boundingBox()) as { x: number; y: number }
-  for (let i = 0; i < 20 && !(await focused()).startsWith('n3,'); i++) {
-    const [from, to] = [await placeOf(page.locator('.graph-node:focus')), await placeOf(nodeButton(page, 3))]
-    const [dx, dy] = [to.x - from.x, to.y - from.y]
-    const way = Math.abs(dx) > Math.abs(dy) ? (dx > 0 ? 'Right' : 'Left') : dy > 0 ? 'Down' : 'Up'
-    await page.keyboard.press(`Arrow${way}`)
-  }
+  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight')
   await expect(nodeButton(page, 3)).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { name: 'n3', exact: true })).toBeVisible()

@@ -105,13 +105,11 @@ test('the Tab key stops once at the graph, and the arrows lead to every node', a
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '')
   for (let i = 0; i < 20 && !/^n\d+,/.test(await focused()); i++) await page.keyboard.press('Tab')
   const { round } = await call(page, 'state')
-  const reached = new Set([await focused()])
-  for (const way of ['Left', 'Up', 'Right', 'Down', 'Right', 'Up', 'Left', 'Down', 'Down', 'Left'])
-    for (let i = 0; i < 3; i++) {
-      await page.keyboard.press(`Arrow${way}`)
-      reached.add(await focused())
-    }
-  expect(reached.size).toBeGreaterThan(6)
+  const nodes = await page.locator('.graph-node').count()
+  for (let presses = 1; presses <= nodes; presses++) {
+    await page.keyboard.press('ArrowRight')
+    await expect(page.locator(':focus')).toHaveAttribute('data-node', String(presses % nodes))
+  }
   expect((await call(page, 'state')).round, 'the run does not move').toBe(round)
   await page.keyboard.press('Tab')
   expect(await focused()).not.toMatch(/^n\d+,/)

@@ -4,7 +4,6 @@
  * and screen readers.
  */
 import './graph.css'
-import { least } from 'd3'
 import {
   type KeyboardEvent,
   useCallback,
@@ -21,7 +20,7 @@ import { ringedNodeOf } from '../../model/simulated/ringed-node.ts'
 import { useViewState } from '../../model/use-run.ts'
 import { showsPanel } from '../../session/page-parts.ts'
 import type { SessionProps } from '../../session/session.ts'
-import { contains, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
+import { contains } from '../../ui/draw/geometry.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
@@ -34,7 +33,7 @@ import { DialHandle, useDialTimeout } from './dial-handle.tsx'
 import { GraphTools } from './graph-tools.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
-import { NodeButton, WAYS } from './node-button.tsx'
+import { NodeButton } from './node-button.tsx'
 import { usePartitionDraft } from './partition-draft.ts'
 import { useGraphPointer } from './use-pointer.ts'
 import { placeButton, useRenderer } from './use-renderer.ts'
@@ -108,10 +107,10 @@ export function GraphView({ run }: SessionProps) {
   const walk = (event: KeyboardEvent): void => {
     const isPlain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey
     if (!isPlain || !event.key.startsWith('Arrow') || event.target instanceof HTMLInputElement) return
-    // Consume the key even if there is no node in that direction, or the page's shortcut would step a round.
+    // Consume the key even if there is no other node, or the page's shortcut would step a round.
     event.preventDefault()
-    const next = nodeInDirection(renderer.current?.input?.positions ?? [], stop, event.key)
-    if (next === null) return
+    const next = nodeAfterKey(cluster?.order ?? [], stop, event.key)
+    if (next === stop) return
     isWalking.current = true
     reach(next)
   }
@@ -183,20 +182,11 @@ function GraphSlot() {
   return <div className="graph-slot" ref={offer} />
 }
 
-/** The cosine of about 80°. A node that is almost straight above another is not to its right. */
-const WIDE_CONE = 0.17
-
-/** Returns the nearest node within 45° of the key's direction, failing that within 80°, or null. */
-export function nodeInDirection(positions: readonly Point[], from: number, key: string): number | null {
-  const way = WAYS[key]
-  const start = positions[from]
-  if (!way || !start) return null
-  const nearestWithin = (cosine: number): number | undefined => {
-    const ahead = [...positions.keys()].filter((node) => {
-      const { x, y } = directionOf(start, positions[node] as Point)
-      return x * way.x + y * way.y >= cosine
-    })
-    return least(ahead, (node) => distance(start, positions[node] as Point))
-  }
-  return nearestWithin(Math.SQRT1_2) ?? nearestWithin(WIDE_CONE) ?? null
+/**
+ * Returns the node that an arrow key leads to: the next or the previous by name, round and round. Directions in the
+ * picture would end without a sound at its edge, and mean nothing to someone who cannot see it.
+ */
+export function nodeAfterKey(order: readonly number[], from: number, key: string): number {
+  const step = key === 'ArrowRight' || key === 'ArrowDown' ? 1 : -1
+  return order.at((order.indexOf(from) + step) % order.length) ?? from
 }

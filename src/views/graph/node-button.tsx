@@ -24,7 +24,7 @@ interface Props {
 /** While Shift is held, the arrow keys drag the node by this much. */
 const NUDGE_PX = 16
 /** The direction of each arrow key. */
-export const WAYS: Readonly<Record<string, Point>> = {
+const WAYS: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -1, y: 0 },
   ArrowRight: { x: 1, y: 0 },
   ArrowUp: { x: 0, y: -1 },
