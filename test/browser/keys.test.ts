@@ -60,6 +60,30 @@ test('a clicker advances by rounds or by events wherever the focus is', async ({
   await expect.poll(() => round(page)).toBe(noticed)
 })
 
+test('Page Up moves a focused slider, and in a presentation the run', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 20)
+  const timeout = page.locator('[data-setting="tFailMs"] input')
+  const before = Number(await timeout.inputValue())
+  await timeout.press('PageUp')
+  await expect.poll(async () => Number(await timeout.inputValue())).toBeGreaterThan(before)
+  expect(await round(page)).toBe(20)
+
+  const after = await timeout.inputValue()
+  await page.keyboard.press('p')
+  await expect(page.locator('html')).toHaveAttribute('data-present', 'true')
+  await timeout.press('PageUp')
+  await expect.poll(() => round(page)).toBe(19)
+  await expect(timeout).toHaveValue(after)
+})
+
+test('Page Down on a prediction moves the slider, and does not leave the question', async ({ page }) => {
+  await openPage(page, '/?lesson=rumour')
+  const slider = page.getByRole('slider', { name: 'Your prediction' })
+  await slider.press('PageDown')
+  await expect(slider).toHaveAttribute('aria-valuetext', /rounds/)
+})
+
 test('after Tab navigation, keys activate the focused control', async ({ page }) => {
   await openPage(page)
   await page.getByRole('heading', { level: 1 }).click()

@@ -51,6 +51,9 @@ test('the pointer and the arrow keys reach the points', () => {
     targets.indexOf(targetAfterKey(targets, targets[from] as Target, key) as Target)
   expect([after(0, 'ArrowRight'), after(2, 'ArrowRight'), after(2, 'ArrowLeft')]).toEqual([1, 2, 1])
   expect([after(1, 'Home'), after(1, 'End'), after(1, 'k')]).toEqual([0, 2, -1])
+  expect([after(0, 'PageUp'), after(2, 'PageUp'), after(2, 'PageDown'), after(3, 'PageDown')]).toEqual([
+    1, 2, 1, 3,
+  ])
   expect([after(2, 'ArrowDown'), after(3, 'ArrowUp'), after(0, 'ArrowUp')]).toEqual([4, 0, 0])
   expect(targetAt(targets, 110, 90)).toBe(targets[1])
   expect(targetAt(targets, 100, 200)).toBeUndefined()

@@ -15,8 +15,8 @@ export function addKeyListener(
   const handle = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {
     const key = keyName(event)
     const hasAlt = event.altKey && !isTypedWithAlt(event)
-    const command =
-      event.defaultPrevented || hasAlt || !isTaken(key) ? null : commandOf(event, clickerKeyOf(event) ?? key)
+    if (event.defaultPrevented || hasAlt || isForSlider(event) || !isTaken(key)) return
+    const command = commandOf(event, clickerKeyOf(event) ?? key)
     if (command === null) return
     event.preventDefault()
     event.stopPropagation()
@@ -88,6 +88,14 @@ function isPresenting(): boolean {
   return document.documentElement.dataset.present === 'true'
 }
 
+const SLIDER = '[type=range], [role=slider]'
+
+/** A slider that takes the arrow keys takes the Page keys too, except in a presentation. */
+function isForSlider({ key, target }: KeyboardEvent): boolean {
+  if (!CLICKER.test(key) || isPresenting() || !(target instanceof Element)) return false
+  return target.matches(SLIDER) && (!clicked || target.matches(NAVIGABLE))
+}
+
 /** In an open lesson, the clicker steps through the lesson. */
 const LESSON_STEPPER = '[data-led]'
 
@@ -122,7 +130,7 @@ function isForPage(event: KeyboardEvent, key: string): boolean {
 /** Returns 1 or -1 if a key steps through a lesson. Some clickers send arrows, which count in a presentation. */
 export function lessonStepOf(event: KeyboardEvent): number {
   const { key, target, shiftKey, altKey, ctrlKey, metaKey } = event
-  if (isDialogOpen() || shiftKey || altKey || ctrlKey || metaKey) return 0
+  if (isDialogOpen() || isForSlider(event) || shiftKey || altKey || ctrlKey || metaKey) return 0
   const isArrow =
     key.startsWith('Arrow') &&
     isPresenting() &&

@@ -22,8 +22,8 @@ export function targetAt(targets: readonly Target[], x: number, y: number): Targ
 }
 
 /**
- * Returns the target after a key press, or undefined for other keys. Left and right follow a series; up and
- * down go to the nearest point of the previous or next series.
+ * Returns the target after a key press, or undefined for other keys. Left and right follow a series, and the
+ * Page keys skip a tenth of it. Up and down go to the nearest point of the previous or next series.
  */
 export function targetAfterKey(targets: readonly Target[], from: Target, key: string): Target | undefined {
   const own = targets.filter(({ series }) => series === from.series)
@@ -32,11 +32,17 @@ export function targetAfterKey(targets: readonly Target[], from: Target, key: st
       targets.filter(({ series }) => series === other?.series),
       ({ x }) => Math.abs(x - from.x),
     ) ?? from
+  const place = own.findIndex(({ index }) => index === from.index)
+  const tenth = Math.ceil(own.length / 10)
   switch (key) {
     case 'ArrowLeft':
       return own.findLast(({ index }) => index < from.index) ?? from
     case 'ArrowRight':
       return own.find(({ index }) => index > from.index) ?? from
+    case 'PageUp':
+      return own[place + tenth] ?? own.at(-1)
+    case 'PageDown':
+      return own[place - tenth] ?? own[0]
     case 'Home':
       return own[0]
     case 'End':
