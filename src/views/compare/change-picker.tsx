@@ -1,6 +1,6 @@
 /** The chooser of a comparison: one-click questions, or a form for any setting. */
 
-import { useId, useMemo, useState } from 'react'
+import { type RefObject, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { comparisonManagerOf } from '../../model/race/comparison-manager.ts'
 import {
   describeLatency,
@@ -30,11 +30,12 @@ import {
 } from '../../sim/core/parameters/parameter.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { Select } from '../../ui/controls/select.tsx'
+import { offerFocus } from '../../ui/focus.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 import { inShownUnit } from '../fields/shown-units.ts'
-import { stopComparing } from './compare-button.tsx'
+import { chooserRequestOf, stopComparing } from './compare-button.tsx'
 import { ComparedFaults } from './compared-faults.tsx'
 
 interface Props extends RunProps {
@@ -58,6 +59,7 @@ export function ChangePicker({ run, otherRun, names }: Props) {
     () => suggestionsFor(scenario, run.registry, remembered),
     [scenario, run, remembered],
   )
+  const questions = useFocusOnRequest(run)
   const close = (): void => comparisonManagerOf(peek(run)).showComparison()
   return (
     <section className="compare-start" aria-label={compare.try}>
@@ -68,7 +70,7 @@ export function ChangePicker({ run, otherRun, names }: Props) {
           {otherRun ? t.race.back : compare.end}
         </button>
       </div>
-      <ul>
+      <ul ref={questions}>
         {suggestions.map((suggestion) => (
           <li key={suggestion.kind}>
             <QuestionButton run={run} scenario={scenario} proposal={suggestion} />
@@ -82,6 +84,18 @@ export function ChangePicker({ run, otherRun, names }: Props) {
       {otherRun && names && <ComparedFaults run={run} otherRun={otherRun} names={names} close={close} />}
     </section>
   )
+}
+
+/** Focuses a list's first button if the user has asked for the chooser. A screen reader would not mention it otherwise. */
+function useFocusOnRequest(run: RunHandle): RefObject<HTMLUListElement | null> {
+  const list = useRef<HTMLUListElement>(null)
+  useEffect(() => {
+    const request = chooserRequestOf(run.viewState)
+    const { isChoosing } = comparisonManagerOf(peek(run)).store.get()
+    if (request.isPending || isChoosing) offerFocus(list.current?.querySelector('button'))
+    request.isPending = false
+  }, [run])
+  return list
 }
 
 interface QuestionProps extends RunProps {

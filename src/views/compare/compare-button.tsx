@@ -3,7 +3,8 @@ import './compare-button.css'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { SessionHandle } from '../../session/session.ts'
-import { COMPARE, setComparing } from '../../session/view-state.ts'
+import { COMPARE, setComparing, type ViewStateStore } from '../../session/view-state.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { whyUnsupported } from '../registry.ts'
@@ -20,6 +21,9 @@ export async function stopComparing(run: SessionHandle): Promise<void> {
   setComparing(run.viewState, false)
 }
 
+/** Whether the button has asked for the chooser, which then takes the focus. A link that opens it does not. */
+export const chooserRequestOf = perObject((_: ViewStateStore) => ({ isPending: false }))
+
 interface Props {
   readonly run: SessionHandle
   /** Whether it floats over the stage, and is not in a menu. */
@@ -32,7 +36,11 @@ export function CompareButton({ run, isInRow, explain }: Props) {
   const { views } = useMessages()
   const isOn = useComparing(run)
   const reason = whyUnsupported(COMPARE, useCapabilities(run), views)
-  const toggle = (): unknown => (isOn ? stopComparing(run) : setComparing(run.viewState, true))
+  const start = (): void => {
+    chooserRequestOf(run.viewState).isPending = !run.viewState.get().twin
+    setComparing(run.viewState, true)
+  }
+  const toggle = (): unknown => (isOn ? stopComparing(run) : start())
   return (
     <button
       type="button"
