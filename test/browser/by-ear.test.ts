@@ -212,6 +212,13 @@ test('F2 leads to the control of each prompt, or repeats the prompt, which does 
   }
 })
 
+test('a pause says why a node believes what it does', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 12, protocol: 'swim', actions: [{ at: 50, kind: 'kill', node: 3 }] })
+  await call(page, 'step', 10)
+  await expect(region(page)).toContainText(/Why n\d+ suspects n3\. .* pinged n3\./)
+})
+
 test('a lesson’s slider has no value until it is moved, and F2 goes on to the button', async ({ page }) => {
   await openPage(page, '/?lesson=rumour')
   const slider = page.getByRole('slider', { name: 'Your prediction' })
@@ -221,26 +228,41 @@ test('a lesson’s slider has no value until it is moved, and F2 goes on to the 
   await page.keyboard.press('ArrowRight')
   const guess = await page.locator('.guessed-number').innerText()
   await expect(slider).toHaveAttribute('aria-valuetext', guess)
-  await expect(page.getByRole('status').filter({ hasText: guess })).toHaveCount(0)
+  await expect(page.locator('.guessed-number')).toHaveAttribute('aria-hidden', 'true')
   await page.keyboard.press('F2')
   await expect(page.locator('.lesson-foot .prime')).toBeFocused()
 })
 
-test('each arrow key changes the value of a lesson’s curve, which is what makes it spoken', async ({
-  page,
-}) => {
+test('each key changes the value of a lesson’s curve, which is what makes it spoken', async ({ page }) => {
   await openPage(page, '/?lesson=rumour&at=2-ask')
   const curve = page.getByRole('slider', { name: 'Your curve' })
   for (const [key, text] of [
     ['ArrowRight', 'after round 1: 1 node'],
-    ['ArrowUp', 'after round 1: 5 nodes'],
-    ['ArrowRight', 'after round 2: 5 nodes'],
+    ['ArrowUp', 'after round 1: 2 nodes'],
+    ['ArrowRight', 'after round 2: 2 nodes'],
+    ['PageUp', 'after round 2: 6 nodes'],
+    ['ArrowDown', 'after round 2: 5 nodes'],
   ]) {
     const before = await curve.getAttribute('aria-valuenow')
     await curve.press(key)
     await expect(curve).toHaveAttribute('aria-valuetext', text)
     await expect(curve).not.toHaveAttribute('aria-valuenow', before as string)
   }
+})
+
+test('the chooser of a comparison takes the focus when it is asked for, but not from a link', async ({
+  page,
+}) => {
+  const question = page.locator('.compare-start li button').first()
+  const link = JSON.stringify({ scenario: { nodes: 5 }, view: 'compare' })
+  await openPage(page, `/#run=${Buffer.from(link).toString('base64url')}`)
+  await expect(question).toBeVisible()
+  await expect(question).not.toBeFocused()
+  for (let presses = 0; presses < 2; presses++) await page.locator('.compare-button').press('Enter')
+  await expect(question).toBeFocused()
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: 'Another question' }).press('Enter')
+  await expect(question).toBeFocused()
 })
 
 /** Races two timeouts until the answer is announced. */
@@ -284,7 +306,7 @@ test('after a race and its experiment, only the lesson is spoken', async ({ page
   ])
 })
 
-test('an experiment’s chart is named after its axis, and the sentences of its answer are apart', async ({
+test('an experiment’s chart is named after its axis, the sentences of its answer are apart, and F2 goes to them', async ({
   page,
 }) => {
   const plan = {
@@ -305,6 +327,9 @@ test('an experiment’s chart is named after its axis, and the sentences of its 
   const { nodes } = await client.send('Accessibility.getFullAXTree')
   const exposed = nodes.map(({ name }) => name?.value)
   for (const paragraph of paragraphs) expect(exposed).toContain(`${paragraph.trim()} `)
+
+  await page.keyboard.press('F2')
+  await expect(page.locator('.measure-answer')).toBeFocused()
 })
 
 test('a select that appears or changes reports no selection until it gets the focus', async ({ page }) => {

@@ -230,7 +230,7 @@ test('a line through the graph partitions the cluster, and Escape cancels it', a
   )
   const left = centres.flatMap((x, node) => (x < middle + 5 ? [`n${node}`] : []))
   const right = centres.flatMap((x, node) => (x < middle + 5 ? [] : [`n${node}`]))
-  const status = page.locator('.cut-bar [role=status]')
+  const status = page.locator('.cut-bar [aria-live]')
   for (const name of right) await expect(status).toContainText(name)
   await page.getByRole('button', { name: 'Partition', exact: true }).click()
   await call(page, 'step', 40)

@@ -399,7 +399,7 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await expect.poll(async () => (await call(page, 'state')).tick).toBe(1000)
   await call(page, 'act', { kind: 'latency', to: '3', minTicks: 100, maxTicks: 100 })
   await call(page, 'step', 20)
-  const standing = page.locator('.lesson-place > [role=status]')
+  const standing = page.locator('.lesson-place > [aria-live]')
   await expect(standing).toHaveText(/^Reached in round \d+, with 1 action\.$/, { timeout: 30_000 })
   const [, round] = /round (\d+)/.exec((await standing.textContent()) ?? '') ?? []
   await expect(page.getByRole('button', { name: `Goal: ${round}` })).toBeVisible()

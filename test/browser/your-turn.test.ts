@@ -27,7 +27,7 @@ test('a skipped task is reported, and can still be done', async ({ page }) => {
   expect(await copyAnswers(page)).toMatch(/You skipped the task in “Your turn”\.$/)
 
   for (const name of ['‹ Back', '‹ Back', 'Continue']) await button(page, name).click()
-  const status = page.locator('.your-turn > [role=status]')
+  const status = page.locator('.your-turn > [aria-live]')
   await expect(page.locator('.chip')).toContainText('20 nodes')
   await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
   // The task is done exactly when the figure beside the slider reads 0.

@@ -45,7 +45,7 @@ export function ExperimentProgress({ progress }: Props) {
     <div className="measure-progress">
       <div className="measure-count">
         <progress value={done} max={all} aria-label={measure.done(done, all)} />
-        <span role="status">{state === 'done' && measure.finished(all)}</span>
+        <span aria-live="polite">{state === 'done' && measure.finished(all)}</span>
         {state !== 'done' && (leftMs === null ? count : `${count}, ${measure.left(leftMs)}`)}
       </div>
       <button
@@ -153,7 +153,7 @@ export function Answer({ progress, children }: Props & { readonly children: Reac
   const stopped = canResume(progress) ? experiments.stopped : experiments.cannotResume
   const pending = state === 'running' ? experiments.pending : stopped
   return (
-    <p className="measure-answer" role="status">
+    <p className="measure-answer" aria-live="polite" aria-atomic="true" tabIndex={-1}>
       {state === 'done' ? children : <span className="hint">{pending}</span>}
       {/* The full progress bar may be out of view, below the chart. */}
       {state === 'running' && <span className="hint" aria-hidden="true">{` ${done}/${runsOf(plan)}`}</span>}

@@ -228,7 +228,7 @@ function TimeoutAdvice({ progress, cluster, start }: PlanFormProps & Pick<Experi
       <p className="hint">{timeout.realSystemAbout}</p>
       <TimeoutForm cluster={cluster} start={start} />
       {isOutdated && (
-        <p className="measure-old" role="status">
+        <p className="measure-old" aria-live="polite" aria-atomic="true">
           {measure.old}
         </p>
       )}

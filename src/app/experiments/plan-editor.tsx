@@ -46,7 +46,7 @@ export function ChangeExperiment({ text, registry, start, children }: Props) {
         />
       )}
       {isChanged && (
-        <p className="measure-old" role="status">
+        <p className="measure-old" aria-live="polite" aria-atomic="true">
           {measure.old}
         </p>
       )}

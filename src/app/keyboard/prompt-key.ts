@@ -1,4 +1,4 @@
-/** The key that takes the focus to the control that the guide, a lesson or a comparison asks for. */
+/** The key that takes the focus to the control that the guide, a lesson or a comparison asks for, or to an experiment's answer. */
 import { isUsable } from '../../ui/focus.ts'
 import type { Page } from '../page.ts'
 
@@ -23,6 +23,7 @@ const OWN = [
   '.lesson-foot .prime',
   '.compare-start li button',
   '.comparison-buttons button',
+  '.measure-answer',
 ]
 
 /** Listens for the key. Returns a function that stops. */

@@ -133,7 +133,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
           <ChallengeSliders run={run} ranges={challenge.sliders} isWon={isWon} isLost={isLost} />
         )}
         {challenge.budget && <BudgetMeter spent={spent ?? 0} limit={challenge.budget.limit} />}
-        <p role="status" className={isWon ? 'lesson-happened' : unwonClass}>
+        <p aria-live="polite" aria-atomic="true" className={isWon ? 'lesson-happened' : unwonClass}>
           {keepUnits(statusText())}
         </p>
         {!isWon && (

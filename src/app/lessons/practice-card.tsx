@@ -94,7 +94,7 @@ function RunTask(props: Props) {
   const isDone = props.result === true
   return (
     <>
-      <div role="status" className={isDone ? 'lesson-happened' : 'note'}>
+      <div aria-live="polite" aria-atomic="true" className={isDone ? 'lesson-happened' : 'note'}>
         {isDone ? `✓ ${lessons.practice.done}` : lessons.practice.notYet}
       </div>
       {isDone && <ModelAnswer text={props.texts.modelAnswer} />}

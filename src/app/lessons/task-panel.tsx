@@ -56,7 +56,7 @@ function OpenTask({ run, task }: OpenProps) {
         <p className="note">{ownText.taskLead}</p>
         {isFixed ? (
           <>
-            <p role="status" className="lesson-happened">
+            <p aria-live="polite" aria-atomic="true" className="lesson-happened">
               {ownText.fixed}
             </p>
             <NextTask after={task} />

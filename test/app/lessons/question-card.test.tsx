@@ -34,7 +34,7 @@ test.each([
   ['rumour', 7, 'You said 7 rounds. It is too high.', [/only n0 sends/]],
 ])('in "%s", %i is marked as in the quiz', async (lesson, said, verdict, misconceptions) => {
   const card = await answer(lesson, [said])
-  const outputs = textsIn(card, /<output class="guessed-number">(.*?)<\/output>/g)
+  const outputs = textsIn(card, /class="guessed-number">(.*?)<\/span>/g)
   expect(outputs.map((text) => text.replaceAll('\u00a0', ' '))).toEqual([verdict])
   expect(textsIn(card, /<p class="lesson-reply">(.*?)<\/p>/g)).toEqual(
     misconceptions.map((one) => expect.stringMatching(one)),

@@ -91,7 +91,7 @@ function Recommendation({ advice, isDone, canExtend, registry, children }: Recom
   const finalLabel = recommended === current ? timeout.unchanged : timeout.configuration
   return (
     <section className="timeout-advice" aria-label={timeout.advice}>
-      <p className="measure-answer" aria-live={isDone ? 'polite' : 'off'}>
+      <p className="measure-answer" aria-live={isDone ? 'polite' : 'off'} tabIndex={-1}>
         {sentence}
       </p>
       {!isDone && <p className="hint">{timeout.provisional}</p>}

@@ -133,9 +133,9 @@ function CurveFeedback({ form, guess, truth, hint }: FeedbackProps) {
   )
   return (
     <>
-      <output className="curve-feedback">
+      <p className="curve-feedback" aria-live="polite" aria-atomic="true">
         {miss ? t.differs(miss.nodes, miss.guessed, miss.actual) : t.close}
-      </output>
+      </p>
       {miss && hint && <p className="lesson-reply">{hint}</p>}
     </>
   )
@@ -147,8 +147,8 @@ function roundsToRead(curve: Answer): readonly number[] {
   return [...new Set([0, Math.round(last / 3), Math.round((last * 2) / 3), last])]
 }
 
-/** The number of key presses from the bottom of the chart to the top. */
-const KEY_STEPS = 16
+/** The number of times that Page Up is pressed from the bottom of the chart to the top. */
+const PAGE_STEPS = 16
 
 type Point = readonly [round: number, height: number]
 
@@ -188,12 +188,14 @@ function usePen(
     setRound(to[0])
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    const step = Math.max(1, Math.round(nodes / KEY_STEPS))
+    const largeStep = Math.max(1, Math.round(nodes / PAGE_STEPS))
     const moves: Readonly<Record<string, Point>> = {
       ArrowLeft: [-1, 0],
       ArrowRight: [1, 0],
-      ArrowUp: [0, step],
-      ArrowDown: [0, -step],
+      ArrowUp: [0, 1],
+      ArrowDown: [0, -1],
+      PageUp: [0, largeStep],
+      PageDown: [0, -largeStep],
     }
     const move = moves[event.key]
     if (!move) return

@@ -40,14 +40,16 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   return (
     <div className="number-guess">
       {(change || value !== undefined) && (
-        <output
+        <span
+          aria-live="polite"
+          aria-atomic="true"
           className={value === undefined ? 'guessed-number none' : 'guessed-number'}
           // The slider says its own value.
           aria-hidden={change ? true : undefined}
         >
           {value === undefined ? lessons.unset : label(lessons.units[unit](value))}
           {mark && steps.space + (mark === 'wrong' ? direction : lessons.marks[mark])}
-        </output>
+        </span>
       )}
       {mistake && <p className="lesson-reply">{mistake}</p>}
       {mark !== null && mark !== 'right' && (

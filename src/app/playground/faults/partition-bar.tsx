@@ -43,7 +43,7 @@ export function PartitionBar({ run }: RunProps) {
   }
   return (
     <section className="cut-bar" aria-label={cutting.label}>
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         {isDivided ? (
           <>
             <b className="side a">{t.acting.form.sideA}</b> {listed(sides[0])}

@@ -114,7 +114,7 @@ export function SettingsFields({ draft, maximumNodes, change, valuesOf, children
         />
         {declared.filter((parameter) => !isLatency(parameter) && !isAdvanced(parameter)).map(fieldOf)}
         {tooShort && (
-          <p className="warning" role="status">
+          <p className="warning" aria-live="polite" aria-atomic="true">
             <Icon name="warning" /> {tooShort}
           </p>
         )}
@@ -130,7 +130,7 @@ export function SettingsFields({ draft, maximumNodes, change, valuesOf, children
           change={(loss) => change({ loss: String(loss) })}
         />
         {broken && (
-          <p className="warning" role="status">
+          <p className="warning" aria-live="polite" aria-atomic="true">
             <Icon name="warning" /> {t.errors[broken.code](broken.values)}
           </p>
         )}

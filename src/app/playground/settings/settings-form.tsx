@@ -115,7 +115,7 @@ export function SettingsForm({ run }: RunProps) {
         )}
       </SettingsFields>
       {dropped.length > 0 && (
-        <p className="warning" role="status">
+        <p className="warning" aria-live="polite" aria-atomic="true">
           <Icon name="warning" /> {t.settings.goes(describeActions(dropped, scenario.params, t))}
         </p>
       )}
@@ -156,7 +156,7 @@ function LargeClusterFields({ scenario: read, scalesUp, setScalesUp, device }: L
   if (!read.ok)
     // Any other error is shown at its own field.
     return read.error.code.startsWith('too-large-for') ? (
-      <p className="warning" role="status">
+      <p className="warning" aria-live="polite" aria-atomic="true">
         <Icon name="warning" /> {errors[read.error.code](read.error.values)}
       </p>
     ) : null
@@ -165,7 +165,7 @@ function LargeClusterFields({ scenario: read, scalesUp, setScalesUp, device }: L
   const timeout = timeoutRoundsOf(scenario)
   return (
     <div className="large-cluster">
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         <b>{settings.memory(megabytes)}</b> {hasSparseLists(scenario) && settings.swimMemory} {settings.large}
       </p>
       {scaleUp(scenario) !== scenario && (

@@ -111,7 +111,7 @@ function AnimationForm({ run }: RunProps) {
           />
         </div>
       </fieldset>
-      <p className="hint" role="status">
+      <p className="hint" aria-live="polite" aria-atomic="true">
         {error || result || animation.length(secondsOf(range))}
       </p>
       <div className="row">
