@@ -26,7 +26,8 @@ export const enHelp = {
   does: {
     play: 'play or pause',
     step: 'one round forward or back',
-    clicker: 'next or previous step, round or event, for a clicker; choose which under ⋯',
+    clicker:
+      'next or previous step, round or event, for a clicker; choose which under ⋯. On a slider: a large step, except in a presentation',
     addMoment: 'add this moment to the playlist',
     present: 'presentation mode: larger text and fewer controls',
     message: 'one step (a message or a timeout) back or forward',
@@ -36,9 +37,10 @@ export const enHelp = {
     reset: 'rewind to round 0; faults and settings stay',
     views: 'next view; second view beside it',
     observe: 'view the cluster as the selected node',
-    zoom: 'zoom the graph in or out; on a node, the arrow keys go to another, and Enter selects it',
+    zoom: 'zoom the graph in or out; on a node, the arrow keys go to the next or previous one, and Enter selects it',
     speed: 'faster, slower',
-    prompt: 'go to the control that the guide, a lesson or a comparison asks for',
+    prompt:
+      'go to the control that the guide, a lesson or a comparison asks for, or to an experiment’s answer',
     choose: 'on a node: show its member list',
     follow: 'follow the selected node’s next timestamp, or stop',
     strike: 'kill or restart the selected node',
