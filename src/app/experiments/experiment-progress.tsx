@@ -153,10 +153,13 @@ export function Answer({ progress, children }: Props & { readonly children: Reac
   const stopped = canResume(progress) ? experiments.stopped : experiments.cannotResume
   const pending = state === 'running' ? experiments.pending : stopped
   return (
-    <p className="measure-answer" aria-live="polite" aria-atomic="true" tabIndex={-1}>
-      {state === 'done' ? children : <span className="hint">{pending}</span>}
-      {/* The full progress bar may be out of view, below the chart. */}
-      {state === 'running' && <span className="hint" aria-hidden="true">{` ${done}/${runsOf(plan)}`}</span>}
-    </p>
+    // Orca reads a paragraph twice if it has the focus itself.
+    <div className="measure-answer" aria-live="polite" aria-atomic="true" tabIndex={-1}>
+      <p>
+        {state === 'done' ? children : <span className="hint">{pending}</span>}
+        {/* The full progress bar may be out of view, below the chart. */}
+        {state === 'running' && <span className="hint" aria-hidden="true">{` ${done}/${runsOf(plan)}`}</span>}
+      </p>
+    </div>
   )
 }

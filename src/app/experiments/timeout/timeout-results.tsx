@@ -91,9 +91,9 @@ function Recommendation({ advice, isDone, canExtend, registry, children }: Recom
   const finalLabel = recommended === current ? timeout.unchanged : timeout.configuration
   return (
     <section className="timeout-advice" aria-label={timeout.advice}>
-      <p className="measure-answer" aria-live={isDone ? 'polite' : 'off'} tabIndex={-1}>
-        {sentence}
-      </p>
+      <div className="measure-answer" aria-live={isDone ? 'polite' : 'off'} tabIndex={-1}>
+        <p>{sentence}</p>
+      </div>
       {!isDone && <p className="hint">{timeout.provisional}</p>}
       <p className="note">{conditions}</p>
       {children}
