@@ -212,6 +212,17 @@ test('F2 leads to the control of each prompt, or repeats the prompt, which does 
   }
 })
 
+test('after a dialog the nodes are new elements, which Orca needs, and the focus stays', async ({ page }) => {
+  await openPage(page)
+  const node = page.locator('.graph-node[data-node="2"]')
+  const before = await node.elementHandle()
+  await node.press('?')
+  await expect(page.getByRole('dialog', { name: 'Help' })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect.poll(() => before?.evaluate((element) => element.isConnected)).toBe(false)
+  await expect(node).toBeFocused()
+})
+
 test('a pause says why a node believes what it does', async ({ page }) => {
   await openPage(page)
   await call(page, 'load', { nodes: 12, protocol: 'swim', actions: [{ at: 50, kind: 'kill', node: 3 }] })

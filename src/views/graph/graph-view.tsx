@@ -104,6 +104,17 @@ export function GraphView({ run }: SessionProps) {
       stage.current?.querySelector<HTMLElement>(`[data-node="${stop}"]`)?.focus({ preventScroll: true })
     isWalking.current = false
   })
+  // After a modal dialog, Chromium leaves Orca with a dead parent for each button that it knew, and Orca then says nothing
+  // about it. New elements have no such past.
+  const [closedDialogs, setClosedDialogs] = useState(0)
+  useEffect(() => {
+    const renewButtons = (): void => {
+      isWalking.current = Boolean(stage.current?.querySelector('.graph-node:focus'))
+      setClosedDialogs((count) => count + 1)
+    }
+    document.addEventListener('close', renewButtons, true)
+    return () => document.removeEventListener('close', renewButtons, true)
+  }, [])
   const walk = (event: KeyboardEvent): void => {
     const isPlain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey
     if (!isPlain || !event.key.startsWith('Arrow') || event.target instanceof HTMLInputElement) return
@@ -148,7 +159,7 @@ export function GraphView({ run }: SessionProps) {
         {cluster &&
           (isDense ? [stop] : cluster.order).map((node) => (
             <NodeButton
-              key={node}
+              key={`${node} ${closedDialogs}`}
               node={node}
               name={cluster.name(node)}
               label={keepsLabel(node) ? null : cluster.describe(node)}
