@@ -63,7 +63,9 @@ test('after a rerun, only what the next step passes is announced', async ({ page
   expect((await heard()).join()).not.toMatch(/false positive|killed/i)
   await call(page, 'step', 1)
   await expect(region(page)).toContainText('round 25')
-  await expect(region(page)).not.toContainText('n3 was killed')
+  // The reasons for a belief tell the past, and come last.
+  const [news] = ((await region(page).textContent()) ?? '').split('Why')
+  expect(news).not.toContain('n3 was killed')
 })
 
 test('Why? moves the focus to the explanation, so that it is read', async ({ page }) => {
