@@ -19,7 +19,7 @@ async function openForm(page: Page) {
   await page.getByLabel('From round').fill('2')
   await page.getByLabel('To round').fill('6')
   await page.getByLabel('Played at').selectOption('8')
-  return page.locator('.share-animation [aria-live]')
+  return page.locator('.share-animation p[aria-live]')
 }
 
 async function save(page: Page, format: string): Promise<Buffer> {

@@ -88,7 +88,7 @@ test('the single-file build exports a GIF, and an MP4 or the reason why not', as
   await openShare(page, 'Animation')
   await page.getByLabel('To round').fill('1')
   await page.getByLabel('Played at').selectOption('16')
-  const status = page.locator('.share-animation [aria-live]')
+  const status = page.locator('.share-animation p[aria-live]')
   await page.getByRole('button', { name: 'Save as GIF' }).click()
   await expect(status).toContainText('Saved')
   await page.getByRole('button', { name: 'Save as MP4' }).click()

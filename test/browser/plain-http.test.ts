@@ -71,7 +71,7 @@ test('the views, exports, experiments, large clusters and logs work', async ({ p
   await openShare(page, 'Animation')
   await page.getByLabel('To round').fill('1')
   await page.getByLabel('Played at').selectOption('16')
-  const status = page.locator('.share-animation [aria-live]')
+  const status = page.locator('.share-animation p[aria-live]')
   await button(page, 'Save as MP4').click()
   await expect(status).toContainText('a page opened over HTTPS')
   await button(page, 'Save as GIF').click()
