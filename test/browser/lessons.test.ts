@@ -326,8 +326,9 @@ test('in a presentation a clicker drives the lesson, and the answer stays hidden
 }) => {
   await openPage(page, '/?lesson=watchman')
   await expect(page.locator('.lesson h2')).toBeVisible()
+  await page.keyboard.press('ArrowRight')
   await page.keyboard.press('p')
-  await expect(page.locator('.lesson-hands')).toBeVisible()
+  await expect(page.locator('.lesson-hands'), 'arrows lead a lesson only when presented').toBeVisible()
   for (const selector of ['.lesson-foot [role=status]', '.lesson-foot p:not([role])', '.lesson-happened']) {
     await page.keyboard.press('PageDown')
     await expect(page.locator(selector)).toBeVisible({ timeout: 60_000 })

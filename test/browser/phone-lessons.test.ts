@@ -15,7 +15,7 @@ const BOTH_ANSWERS = [
   '.choice-answer:is(.true, [data-wrong=true])',
   '.nodes-guess :is(.true, [aria-pressed=true])',
   '.lesson-happened:has(+ :is(.number-guess, .curve-guess))',
-  '.lesson-place output',
+  '.lesson-place :is(output, .guessed-number, .curve-feedback)',
 ].join()
 
 /** Expects that the elements are on the screen from top to bottom, with nothing over them. */
