@@ -364,8 +364,8 @@ export interface ShownMessage {
 
 const MAX_NODES_WITH_CARDS = 24
 
-/** Whether the cluster has too many nodes for a card at each. */
-export function isCrowd({
+/** Whether a failure detector's cluster has too many nodes for a card at each. Its graph then uses a compact style. */
+export function isCrowded({
   size,
   detectsFailures,
   hasRounds,

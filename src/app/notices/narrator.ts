@@ -64,18 +64,18 @@ export function createNarrator(run: Run): (shown: Shown) => string {
   }
 }
 
-/** Creates a function that returns the side panel's account of why a node believes what it does, unless that is no news. */
+/** Creates a function that returns the side panel's explanation of a node's belief, or '' if that has not changed. */
 function createExplainer(run: Run): (t: Messages) => string {
   let lastPath = ''
   return (t) => {
-    // A lesson has no such account, which could give its answer away.
+    // In a lesson no node is explained, because that could give the answer away.
     const { explained } = ringedNodeOf(run.viewState).get()
     if (explained === null) {
       lastPath = ''
       return ''
     }
     const { heading, sentences } = readWhy(run, readMemberLists(run, t), explained, topicOf(run).member, t)
-    // The sentence about the present counts down, so it would make every step news.
+    // Ignore the sentence about the present, because its countdown changes with every step.
     const past = sentences.filter(({ time }) => time !== null)
     const path = JSON.stringify([heading, past.map(({ time, text }) => [time, text])])
     if (path === lastPath) return ''

@@ -1,4 +1,4 @@
-/** The verdict on an attempt: the rules that all challenges share, and then the challenge's own goal. */
+/** Judges an attempt by the rules that all challenges share, and then by the challenge's own goal. */
 import { activeFaultsOf } from '../../sim/core/actions/active-fault.ts'
 import type { Fault } from '../../sim/core/actions/fault.ts'
 import { UNKNOWN } from '../../sim/core/members/belief.ts'

@@ -1,6 +1,6 @@
 /** Finds the nodes that agree about a failure, so that they can share a bubble. */
 import { greatest, groups } from 'd3'
-import { type Cluster, isCrowd } from '../cluster.ts'
+import { type Cluster, isCrowded } from '../cluster.ts'
 import type { Stance, StanceKind } from './stance.ts'
 
 export interface Agreement {
@@ -12,15 +12,15 @@ export interface Agreement {
   readonly isLasting: boolean
 }
 
-/** The share of a crowd that must agree. A shade with more holes would not show who is in it. */
-const CROWD_MAJORITY = 0.8
+/** The share of the nodes that must agree in a crowded graph. With more exceptions, a tinted area would not show its members. */
+const CROWDED_MAJORITY = 0.8
 
 /** Returns the majority, if there is one. */
 export function agreementOf(cluster: Cluster, all: readonly Stance[], side: number | null): Agreement | null {
   const byKind = groups(all, ({ kind }) => kind)
   const [kind, stances] = greatest(byKind, ([, alike]) => alike.length) ?? []
   if (!stances || !kind || kind === 'unknown' || stances.length < 2) return null
-  if (stances.length <= (isCrowd(cluster) ? CROWD_MAJORITY : 0.5) * all.length) return null
+  if (stances.length <= (isCrowded(cluster) ? CROWDED_MAJORITY : 0.5) * all.length) return null
   const sides = cluster.topicSides ?? cluster.network.sides
   const isSilent = ({ node, member }: Stance): boolean =>
     !cluster.observes(member) || sides?.[node] !== sides?.[member]

@@ -13,7 +13,7 @@ import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
 import { traceFacts } from '../caption/facts.ts'
 import { captionOf } from '../caption/rules.ts'
-import { type Cluster, isCrowd } from '../cluster.ts'
+import { type Cluster, isCrowded } from '../cluster.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { readMemberLists } from '../lists/rows.ts'
@@ -129,7 +129,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
       if (node === focus || !parts.observes(node)) return own
       const pair = { observer: node, subject: focus }
       // A large cluster shows no cards, so add the node's entry for the focus member.
-      if (isCrowd({ ...capabilities, ...parts, spread })) return `${own} · ${describeCell(run, pair, t)}`
+      if (isCrowded({ ...capabilities, ...parts, spread })) return `${own} · ${describeCell(run, pair, t)}`
       // Add the node's belief, because a shared bubble does not name its nodes. Omit the entry's age, which a screen
       // reader would announce continuously during playback.
       return isFocusInTrouble && !spread ? `${own} · ${describeBelief(run, pair, t)}` : own

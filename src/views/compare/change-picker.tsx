@@ -211,7 +211,7 @@ function suggestedNumber(parameter: NumberParameter, { seed, nodes, params }: Sc
   return fixed[parameter.name] ?? Math.max(parameter.minimum, Math.round(valueIn(params, parameter) / 2))
 }
 
-/** Returns the other values of a setting that is not a number. */
+/** Returns the values to offer for a non-numeric setting. Except for presets, the current value is left out. */
 function choicesOf(
   name: string,
   parameter: Parameter | undefined,

@@ -26,9 +26,9 @@ export const chooserRequestOf = perObject((_: ViewStateStore) => ({ isPending: f
 
 interface Props {
   readonly run: SessionHandle
-  /** Whether it floats over the stage, and is not in a menu. */
+  /** True if the button is in the row above the stage, and false if it is in a menu. */
   readonly isInRow: boolean
-  /** Says why the button is disabled, as it is in a large cluster. */
+  /** Called when the disabled button is clicked, as in a large cluster, to show the reason. */
   explain(): void
 }
 

@@ -3,7 +3,7 @@
  * obstacles.
  */
 import { range } from 'd3'
-import { isCrowd } from '../../model/cluster.ts'
+import { isCrowded } from '../../model/cluster.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { type Box, between, overlaps, type Point } from '../../ui/draw/geometry.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
@@ -78,7 +78,9 @@ export function createBoard(input: SceneInput, covered: readonly Box[]): Board {
     positions,
     // Pad the bodies, because a bubble that touches another node seems to belong to it. A large cluster has
     // no space for padding.
-    bodies: positions.map((position) => squareAt(position, input.radius + (isCrowd(input.cluster) ? 0 : 3))),
+    bodies: positions.map((position) =>
+      squareAt(position, input.radius + (isCrowded(input.cluster) ? 0 : 3)),
+    ),
     taken: [...covered, ...tools, ...input.walls.flatMap(pointsOfWall)],
     area: { x: 0, y: 0, width: size.width, height: plotArea.y + plotArea.height },
     scale: textScale,

@@ -55,7 +55,7 @@ export function GraphView({ run }: SessionProps) {
   )
   const { axis, line, value, isHeld } = timeout
   const hasHandle = timeout.slider !== null
-  // On a phone the chart is out of sight, and its mark would be a riddle.
+  // On a phone the chart is not visible, so its node gets no ring.
   const isPhone = useMedia(PHONE)
   const hasPanel = useViewState(run, showsPanel)
   const ringed = useStore(ringedNodeOf(run.viewState))
@@ -93,8 +93,8 @@ export function GraphView({ run }: SessionProps) {
     if (isDense && selected !== null) reach(selected)
   }, [isDense, selected, reach])
   const isWalking = useRef(false)
-  // Position the buttons, and focus one if an arrow key has just moved to its node. Of those that wait for the graph to
-  // come to rest, only the new ones need a place.
+  // Position the buttons, and focus one if an arrow key has just moved to its node. While `data-moving` is set,
+  // only new buttons are positioned.
   useLayoutEffect(() => {
     const input = renderer.current?.input
     const buttons = stage.current?.querySelectorAll<HTMLElement>('.graph-node') ?? []
@@ -104,8 +104,8 @@ export function GraphView({ run }: SessionProps) {
       stage.current?.querySelector<HTMLElement>(`[data-node="${stop}"]`)?.focus({ preventScroll: true })
     isWalking.current = false
   })
-  // After a modal dialog, Chromium leaves Orca with a dead parent for each button that it knew, and Orca then says nothing
-  // about it. New elements have no such past.
+  // After a modal dialog, Orca's cached parent of each node's button is invalid, and it no longer reads those buttons.
+  // Changing their keys makes React recreate them.
   const [closedDialogs, setClosedDialogs] = useState(0)
   useEffect(() => {
     const renewButtons = (): void => {
@@ -126,7 +126,7 @@ export function GraphView({ run }: SessionProps) {
     reach(next)
   }
 
-  // A screen reader must work through every change, so during playback only the focused node's description follows.
+  // A screen reader must work through every change, so during playback only the focused node's description is updated.
   const [hasFocus, setHasFocus] = useState(false)
   const keepsLabel = (node: number): boolean => run.controls.isAnimating && !(hasFocus && node === stop)
   return (
@@ -134,7 +134,7 @@ export function GraphView({ run }: SessionProps) {
       <div
         className={zoom.isZoomed ? 'graph zoomed' : 'graph'}
         ref={stage}
-        // In a mere group, a screen reader keeps the arrow keys for reading letter by letter.
+        // With role="group", a screen reader would capture the arrow keys for reading.
         role="toolbar"
         aria-label={cluster?.label ?? t.graph.label}
         // While a partner is being picked, the arrow keys belong to the graph even after a click.
@@ -164,7 +164,7 @@ export function GraphView({ run }: SessionProps) {
               name={cluster.name(node)}
               label={keepsLabel(node) ? null : cluster.describe(node)}
               selected={selected === node}
-              isStop={stop === node}
+              isTabStop={stop === node}
               reach={reach}
               renderer={renderer}
             />
@@ -178,7 +178,7 @@ export function GraphView({ run }: SessionProps) {
   )
 }
 
-/** Offers a panel the room over the graph, for as long as it is mounted. */
+/** Registers an element over the graph, into which a panel can render while this is mounted. */
 function GraphSlot() {
   const { graph } = useShell()
   const offer = useCallback(
@@ -194,8 +194,8 @@ function GraphSlot() {
 }
 
 /**
- * Returns the node that an arrow key leads to: the next or the previous by name, round and round. Directions in the
- * picture would end without a sound at its edge, and mean nothing to someone who cannot see it.
+ * Returns the node that an arrow key leads to: the next or the previous by name, wrapping around. Moving by direction
+ * would stop silently at the picture's edge, and is of no use to someone who cannot see the layout.
  */
 export function nodeAfterKey(order: readonly number[], from: number, key: string): number {
   const step = key === 'ArrowRight' || key === 'ArrowDown' ? 1 : -1

@@ -3,7 +3,7 @@
  * level.
  */
 
-import { type Cluster, isCrowd } from '../../model/cluster.ts'
+import { type Cluster, isCrowded } from '../../model/cluster.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
 import type { FitOptions, ListSizes } from './layout/fit.ts'
@@ -84,13 +84,13 @@ export function listFormats(
   }
   const numbers: ListSizes = { level: 'number', sizeOf: numberSize, ...LIMITS.label }
   const hasSentences =
-    lists !== null && cluster.detectsFailures && (cluster.size <= MAX_FULLY_LINKED || isCrowd(cluster))
+    lists !== null && cluster.detectsFailures && (cluster.size <= MAX_FULLY_LINKED || isCrowded(cluster))
   // Space for cards is reserved even while bubbles replace them, so that switching to bubbles moves no node.
   let entries = hasSentences ? [FULL_CARDS, SHORT_CARDS] : [numbers]
   if (lists?.table) entries = [TABLE_LINES, numbers]
   const options = {
     lists: entries.slice(-1),
-    needsZoom: isCrowd(cluster),
+    needsZoom: isCrowded(cluster),
     omits: !cluster.hasShortNames,
     // Long names may not all fit, so the selected node and the focus member are placed first.
     priority: cluster.hasShortNames ? order : [...first, ...order.filter((node) => !first.includes(node))],

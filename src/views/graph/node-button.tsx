@@ -16,7 +16,7 @@ interface Props {
   readonly label: string | null
   readonly selected: boolean
   /** Whether this node is the graph's single tab stop. Arrow keys move between nodes. */
-  readonly isStop: boolean
+  readonly isTabStop: boolean
   reach(node: number): void
   readonly renderer: RefObject<GraphRenderer | null>
 }
@@ -24,7 +24,7 @@ interface Props {
 /** While Shift is held, the arrow keys drag the node by this much. */
 const NUDGE_PX = 16
 /** The direction of each arrow key. */
-const WAYS: Readonly<Record<string, Point>> = {
+const ARROW_DIRECTIONS: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -1, y: 0 },
   ArrowRight: { x: 1, y: 0 },
   ArrowUp: { x: 0, y: -1 },
@@ -37,7 +37,7 @@ export const NodeButton = memo(function NodeButton({
   name,
   label,
   selected,
-  isStop,
+  isTabStop,
   reach,
   renderer,
 }: Props) {
@@ -57,7 +57,7 @@ export const NodeButton = memo(function NodeButton({
       point({ target: { kind: 'node', node }, ...elementCentre(event.currentTarget) })
       return
     }
-    const way = event.shiftKey ? WAYS[event.key] : undefined
+    const way = event.shiftKey ? ARROW_DIRECTIONS[event.key] : undefined
     const position = renderer.current?.input?.positions[node]
     if (!way || !position) return
     event.preventDefault()
@@ -72,7 +72,7 @@ export const NodeButton = memo(function NodeButton({
       data-node={node}
       aria-label={useHeld(label) ?? name}
       aria-pressed={selected}
-      tabIndex={isStop ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       onFocus={() => reach(node)}
       onBlur={() => hold(null)}
       onKeyDown={onKeyDown}

@@ -11,7 +11,7 @@ import {
   type Call,
   type Cluster,
   type Hop,
-  isCrowd,
+  isCrowded,
   type News,
   NO_NEWS,
   type NumberedHop,
@@ -266,7 +266,7 @@ export function showsEntries({ cluster, level, speech }: SceneInput): boolean {
  */
 export function showsBeliefsOnBodies(input: SceneInput): boolean {
   const { cluster, layoutName, observer } = input
-  return isCrowd(cluster) && layoutName !== 'links' && observer === null && !showsEntries(input)
+  return isCrowded(cluster) && layoutName !== 'links' && observer === null && !showsEntries(input)
 }
 
 /**

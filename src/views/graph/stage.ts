@@ -5,7 +5,7 @@
  * and exports can run it too.
  */
 
-import { type Cluster, isCrowd } from '../../model/cluster.ts'
+import { type Cluster, isCrowded } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import { COMPARE, type ViewState } from '../../session/view-state.ts'
 import { between, directionOf, distance, type Point, scaled } from '../../ui/draw/geometry.ts'
@@ -87,7 +87,7 @@ function hasBubbles(
   const { lists, detectsFailures, spread, isFocusInTrouble } = cluster
   if (!lists || !detectsFailures || spread || typeof observer === 'number') return false
   if (layoutName === 'age' || level === 'table') return false
-  return level === 'dot' ? isFocusInTrouble || isCrowd(cluster) : isFocusInTrouble && !oneRow
+  return level === 'dot' ? isFocusInTrouble || isCrowded(cluster) : isFocusInTrouble && !oneRow
 }
 
 export function createStage(): Stage {
@@ -133,7 +133,7 @@ export function createStage(): Stage {
       const layoutName = layoutFor(cluster, arrange)
       const hasObserver = typeof observer === 'number' && cluster.lists !== null
       const viewport =
-        isCrowd(cluster) && layoutName === 'links' && !hasObserver
+        isCrowded(cluster) && layoutName === 'links' && !hasObserver
           ? withBubbleMargins(fullViewport)
           : fullViewport
       const tree = layoutName === 'tree' && [cluster.spread !== null, cluster.focus].join()

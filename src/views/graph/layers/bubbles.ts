@@ -6,7 +6,7 @@
 import { cross, polygonContains, polygonHull, range, sort } from 'd3'
 import { claimKindOf, initiatorOf, reasonOf, subjectOf } from '../../../model/cards/claims.ts'
 import { accuses, type Stance } from '../../../model/cards/stance.ts'
-import { type ActualState, isCrowd } from '../../../model/cluster.ts'
+import { type ActualState, isCrowded } from '../../../model/cluster.ts'
 import {
   type Box,
   boxAround,
@@ -63,7 +63,7 @@ export function bubblesOf(input: SceneInput, covered: readonly Box[] = []): Bubb
   const initiator = input.layoutName === 'tree' ? null : initiatorOf(cluster)
   const own = speech.own.filter((stance) => stance.node !== initiator?.node && isShown(stance))
   // A large partitioned cluster uses symbols, because its texts would not fit.
-  const form = isCrowd(cluster) && cluster.topicSides ? 'signs' : speech.form
+  const form = isCrowded(cluster) && cluster.topicSides ? 'signs' : speech.form
   const bubbles = [
     ...[...named].flatMap((node) => truthLabel(board, node) ?? []),
     ...speech.shared
@@ -125,7 +125,7 @@ function ownBubble(board: Board, stance: Stance, form: Speech['form']): Bubble[]
 function reasonBubble(board: Board, stance: Stance): Bubble | null {
   const { cluster, t } = board.input
   const claim = t.sentences.one(stance.node, wordingOf(board.input, stance)[0] as string)
-  const style = { scale: board.scale, isCompact: board.isCompact || isCrowd(cluster) }
+  const style = { scale: board.scale, isCompact: board.isCompact || isCrowded(cluster) }
   return placeBubble(
     board,
     stance.node,
@@ -196,7 +196,7 @@ function wordingOf({ cluster, t }: SceneInput, stance: Stance): readonly string[
 function shortBubble(board: Board, stance: Stance): Bubble | null {
   const { input, positions, bodies, taken, area, scale } = board
   const { node } = stance
-  const isSmall = board.isCompact || isCrowd(input.cluster)
+  const isSmall = board.isCompact || isCrowded(input.cluster)
   const style = { scale, lineHeight: isSmall ? 15 : 19, radius: 6, padding: { x: isSmall ? 2.5 : 5, y: 0 } }
   const gap = input.radius + TAIL * scale
   const wording = wordingOf(input, stance)

@@ -5,7 +5,7 @@
 import { greatest, min, range } from 'd3'
 import { groupsOf } from '../../../model/cards/stance.ts'
 import type { Cluster } from '../../../model/cluster.ts'
-import { isCrowd } from '../../../model/cluster.ts'
+import { isCrowded } from '../../../model/cluster.ts'
 import {
   type Box,
   boxAround,
@@ -163,7 +163,7 @@ function fewStopped(cluster: Cluster): number[] {
 
 /** Returns the stopped nodes that get a label with their actual state while bubbles replace the cards. */
 export function labelledStopped({ cluster, sizes }: SceneInput): number[] {
-  return sizes && !isCrowd(cluster)
+  return sizes && !isCrowded(cluster)
     ? cluster.order.filter((node) => !cluster.observes(node))
     : fewStopped(cluster)
 }
