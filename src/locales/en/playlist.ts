@@ -30,6 +30,7 @@ export const enPlaylist = ({ number }: Format) => ({
     `A playlist has at most ${number(maximum)} stops. Save this one as a file, and start another.`,
   tooLong:
     'With this change the playlist would be too long for a link. Save it as a file, and start another.',
+  corrected: 'Check your stops. A rule of their protocol was corrected after you made them.',
   notStored: 'This browser does not keep the playlist. Save it as a file before you leave.',
   caption: 'Caption (optional)',
   captionOf: (place: number): string => `Caption of stop ${number(place)}`,

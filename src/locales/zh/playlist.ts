@@ -27,6 +27,7 @@ export const zhPlaylist = ({ number }: Format): ReturnType<typeof enPlaylist> =>
   progress: (place, stops) => `第 ${number(place)} 个片段，共 ${number(stops)} 个`,
   full: (maximum) => `一个播放列表最多有 ${number(maximum)} 个片段。请把它保存为文件，再新建一个。`,
   tooLong: '这样修改后，播放列表将超出链接的长度上限。请把它保存为文件，再新建一个。',
+  corrected: '请检查各片段：制作之后，其协议的一条规则已被修正。',
   notStored: '此浏览器无法保留播放列表。离开前请保存为文件。',
   caption: '说明（可选）',
   captionOf: (place) => `片段 ${number(place)} 的说明`,

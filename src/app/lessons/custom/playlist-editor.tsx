@@ -3,10 +3,12 @@ import './playlist-editor.css'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../formats/lesson.ts'
 import type { RunProps } from '../../../session/session.ts'
+import type { InputError } from '../../../sim/core/result.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Notice } from '../../../ui/overlays/notice.tsx'
 import { ErrorNotice } from '../../notices/notices.tsx'
 import { usePage } from '../../page.ts'
 import { parseScenario } from '../lesson-state.ts'
@@ -77,7 +79,7 @@ export function PlaylistEditor({ run }: RunProps) {
       {error?.code === 'wrong-length' || error?.code === 'too-long' ? (
         <p role="alert">{error.code === 'too-long' ? t.tooLong : t.full(MAX_QUESTIONS)}</p>
       ) : (
-        error && <ErrorNotice error={error} dismiss={() => store.report(null)} />
+        error && <PlaylistNotice error={error} dismiss={() => store.report(null)} />
       )}
       {!isStored && <p role="alert">{t.notStored}</p>}
       <button
@@ -182,4 +184,11 @@ function StopRow({ run, stop, place, isExpanded, toggle, remove }: RowProps) {
       {isExpanded && <StopFields run={run} stop={stop} scenario={scenario} move={move} remove={remove} />}
     </li>
   )
+}
+
+/** The general message about a corrected rule would be read as being about the run on the stage. */
+function PlaylistNotice({ error, dismiss }: { readonly error: InputError; dismiss(): void }) {
+  const { playlist: t } = useMessages()
+  if (error.code !== 'corrected-rules') return <ErrorNotice error={error} dismiss={dismiss} />
+  return <Notice text={t.corrected} cause={error} onDismiss={dismiss} />
 }

@@ -107,7 +107,10 @@ export function createPlaylistStore(
     const fragment =
       next.playlist.stops.length > 0 ? customLessonFragment(playlistToLesson(next.playlist)) : ''
     const check = read(fragment)
-    store.set(check.ok ? { ...next, error: null } : { error: check.error })
+    const { playlist, error } = store.get()
+    // Saving stamps the current edition, so this warning would never return. It stays until it is dismissed.
+    const keepsWarning = error?.code === 'corrected-rules' && next.playlist.id === playlist.id
+    store.set(check.ok ? { ...next, error: keepsWarning ? error : null } : { error: check.error })
     if (!check.ok) return false
     try {
       write(next.playlist.id, fragment)

@@ -328,7 +328,11 @@ test.each([
   const questions = [{ scenario: { protocol: 'swim', nodes: 5, actions }, asked: 1000, scene: 'A caption' }]
   const link = writeLink('ask', JSON.stringify({ rules, version: 1, title: 'a', questions }))
   const storage = { getItem: (key) => (key === PLAYLIST_KEY ? link : null), setItem() {} }
-  const { playlist, error } = createPlaylistStore(WORKER_REGISTRY, () => storage).get()
-  expect(playlist.stops).toMatchObject(questions)
-  expect(error?.code).toBe(code)
+  const store = createPlaylistStore(WORKER_REGISTRY, () => storage)
+  expect(store.get().playlist.stops).toMatchObject(questions)
+  expect(store.get().error?.code).toBe(code)
+  store.add(still)
+  expect(store.get().error?.code, 'the key that adds a stop may be what opens the editor').toBe(code)
+  store.open(null)
+  expect(store.get().error).toBeNull()
 })
