@@ -13,6 +13,9 @@ async function openSettled(page: Page): Promise<void> {
   await expect(region(page)).not.toBeEmpty()
 }
 
+/** The reasons for a belief come last, and mention earlier events again. */
+const withoutReasons = (text) => text?.split('Why')[0] ?? ''
+
 test('a step is announced once, at its end, with its caption', async ({ page }) => {
   await openSettled(page)
   const heard = await listen(page)
@@ -31,12 +34,12 @@ test('a kill is announced again after stepping back and over it', async ({ page 
   await openSettled(page)
   await call(page, 'act', { kind: 'kill', node: 3 })
   await call(page, 'step', 1)
-  await expect(region(page)).toContainText('n3 was killed')
+  await expect.poll(async () => withoutReasons(await region(page).textContent())).toContain('n3 was killed')
   const heard = await listen(page)
   await call(page, 'seek', 190)
   await expect.poll(async () => (await heard()).join()).toContain('round 19')
   await call(page, 'step', 2)
-  await expect.poll(async () => (await heard()).at(-1)).toContain('n3 was killed')
+  await expect.poll(async () => withoutReasons((await heard()).at(-1))).toContain('n3 was killed')
 })
 
 test('the same announcement twice changes the live region twice', async ({ page, context }) => {
@@ -55,7 +58,7 @@ test('after a rerun, only what the next step passes is announced', async ({ page
   await openSettled(page)
   await call(page, 'act', { kind: 'kill', node: 3 })
   await call(page, 'step', 4)
-  await expect(region(page)).toContainText('n3 was killed')
+  await expect.poll(async () => withoutReasons(await region(page).textContent())).toContain('n3 was killed')
   const heard = await listen(page)
   await page.getByRole('slider', { name: 'Timeout', exact: true }).press('Home')
   await expect(page.locator('.small-figure .wrong')).toBeVisible()
@@ -63,9 +66,7 @@ test('after a rerun, only what the next step passes is announced', async ({ page
   expect((await heard()).join()).not.toMatch(/false positive|killed/i)
   await call(page, 'step', 1)
   await expect(region(page)).toContainText('round 25')
-  // The reasons for a belief tell the past, and come last.
-  const [news] = ((await region(page).textContent()) ?? '').split('Why')
-  expect(news).not.toContain('n3 was killed')
+  expect(withoutReasons(await region(page).textContent())).not.toContain('n3 was killed')
 })
 
 test('Why? moves the focus to the explanation, so that it is read', async ({ page }) => {

@@ -64,7 +64,7 @@ test('a failed challenge stops at the condition that failed, and a solved one sa
   await openPage(page, '/?lesson=challenge-last')
   await expect(page.locator('.chip')).toContainText('seed 999', WAIT)
   const tick = async () => (await call(page, 'state')).tick
-  const status = page.locator('.lesson-place > [role=status]')
+  const status = page.locator('.lesson-place > [aria-live]')
   await call(page, 'seek', 190)
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(status).toContainText('This attempt failed. n7 heard the rumour while 3 of', WAIT)

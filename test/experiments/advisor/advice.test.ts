@@ -482,11 +482,11 @@ test.each([
   [6, 'faster', 9],
 ])(
   'if a shorter timeout detects far sooner in %i of 10 runs, the advice is %s',
-  (sooner, verdict, suspicionMult) => {
+  (sooner, conclusion, suspicionMult) => {
     const advice = adviceOn({ pauseMs: 0, settings: { suspicionMult: 12 } }, [0, 3], (cell, run) =>
       cell === 3 && run < sooner ? { noticed: 10_000 } : {},
     )
-    expect(advice).toMatchObject({ verdict, recommended: { settings: { suspicionMult } } })
+    expect(advice).toMatchObject({ conclusion, recommended: { settings: { suspicionMult } } })
   },
 )
 
@@ -495,13 +495,13 @@ test.each([
   [6, 'no-better', 0],
 ])(
   'if a change survives every pause but flaps without one in %i of 10 runs, the advice is %s',
-  (flapping, verdict, cell) => {
+  (flapping, conclusion, cell) => {
     const advice = adviceOn({}, [0, 1], (cell, run) =>
       cell === 0 ? { pausedDeaths: 1, pausedFlaps: 6 } : { falseDeaths: Number(run < flapping) },
     )
     // In a day, 200 pauses cause six flaps each. One flap in a run of two minutes is 720 a day.
     expect(advice.results.map(({ falsePositives }) => falsePositives.mean)).toEqual([1200, 72 * flapping])
-    expect(advice).toMatchObject({ verdict, recommended: { cell } })
+    expect(advice).toMatchObject({ conclusion, recommended: { cell } })
   },
 )
 
