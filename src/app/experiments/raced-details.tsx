@@ -44,7 +44,7 @@ export function RacedDetails({ answer, raced, progress: { plan, found, text }, o
   )
 }
 
-/** Its name comes first, or its conclusion would be taken for that of the bars. */
+/** Summarizes another outcome. The text starts with the outcome's name, so that it is not read as being about the bars. */
 function FurtherOutcome({ shown }: { readonly shown: ShownResults }) {
   const t = useMessages()
   const title = outcomeTitle(shown.outcome, undefined, t)

@@ -90,7 +90,10 @@ function isPresenting(): boolean {
 
 const SLIDER = '[type=range], [role=slider]'
 
-/** A slider that takes the arrow keys takes the Page keys too, except in a presentation. */
+/**
+ * Whether a Page key belongs to the focused slider. It does not in a presentation, or after a click on a slider that
+ * does not keep the arrow keys either, such as the timeline.
+ */
 function isForSlider({ key, target }: KeyboardEvent): boolean {
   if (!CLICKER.test(key) || isPresenting() || !(target instanceof Element)) return false
   return target.matches(SLIDER) && (!clicked || target.matches(NAVIGABLE))

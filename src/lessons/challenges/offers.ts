@@ -25,7 +25,7 @@ export const slow = (node: number, every: number): Offer =>
 
 export const cut = (from: number, to: number): Offer => plain('cut', member('from', from), member('to', to))
 
-/** Its share is fixed by the challenge's goal, so it has no field. */
+/** Offers a fixed loss. The goal sets the percentage, so there is no field. */
 export const loss = (percent: number): Offer => ({
   name: 'loss',
   fields: [],

@@ -21,7 +21,7 @@ export async function stopComparing(run: SessionHandle): Promise<void> {
   setComparing(run.viewState, false)
 }
 
-/** Whether the button has asked for the chooser, which then takes the focus. A link that opens it does not. */
+/** Whether the button has asked for the chooser, which then takes the focus. When a link opens the chooser, the focus stays. */
 export const chooserRequestOf = perObject((_: ViewStateStore) => ({ isPending: false }))
 
 interface Props {
