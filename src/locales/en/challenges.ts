@@ -31,7 +31,7 @@ export const enChallengeCard = {
   usedUp: 'Only one action is allowed. Press Play, or start again.',
   howToRetry: 'Start again to try other values.',
   applyFirst: 'Apply this first.',
-  applied: 'Your action stays until you start again.',
+  applied: 'You have acted. Start again to remove your actions.',
   howToTune: 'Move a slider, then press Play.',
   howToRetune: 'Move a slider to try other values.',
   offers,
@@ -275,6 +275,7 @@ export const enChallenges: ByName<ChallengeText> = {
       forbidden: 'You used a fault other than loss.',
       timeout: 'The timeout is longer than 5 seconds.',
       loss: 'This run has no loss of 20% that covers all links and lasts 25 seconds.',
+      waiting: 'No false positive since the loss began.',
     },
   },
 }

@@ -8,7 +8,7 @@ export const zhChallengeCard: typeof enChallengeCard = {
   usedUp: '只能执行一个操作。请点击“播放”，或重新开始。',
   howToRetry: '重新开始后，可以换个值再试。',
   applyFirst: '请先执行这个操作。',
-  applied: '你的操作会一直保留，直到重新开始。',
+  applied: '你已执行操作。重新开始可清除你的操作。',
   howToTune: '先拖动滑块，再点击“播放”。',
   howToRetune: '拖动滑块，可以换个值再试。',
   offers: {
@@ -254,6 +254,7 @@ export const zhChallenges: ByName<ChallengeText> = {
       forbidden: '你使用了丢包以外的故障。',
       timeout: '超时超过了 5 秒。',
       loss: '本次运行不满足“所有链路连续 25 秒丢失 20% 的消息”。',
+      waiting: '丢包开始以来还没有误报。',
     },
   },
 }
