@@ -28,10 +28,10 @@ export function ownClusterOf(
   const { scenario: after, fault } = step.raced
   const isChangedSince = (name: string): boolean => now.params[name] !== after.params[name]
   // The latency's parameters depend on each other. Restoring only some would change the user's value, or be invalid.
-  const isUsers = (name: string): boolean =>
+  const isSetByUser = (name: string): boolean =>
     LATENCY.includes(name) ? LATENCY.some(isChangedSince) : isChangedSince(name)
   const changes = Object.entries(step.scenario.params)
-    .filter(([name, value]) => after.params[name] !== value && !isUsers(name))
+    .filter(([name, value]) => after.params[name] !== value && !isSetByUser(name))
     .map(([name, value]) => ({ name, value }))
   const hasFault = fault && !hasSwitchedSince(step, history) && indexOfAction(now.actions, fault) >= 0
   const without = hasFault ? [fault, ...restartAfter(fault, now)] : []

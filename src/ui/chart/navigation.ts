@@ -32,7 +32,7 @@ export function targetAfterKey(targets: readonly Target[], from: Target, key: st
       targets.filter(({ series }) => series === other?.series),
       ({ x }) => Math.abs(x - from.x),
     ) ?? from
-  const place = own.findIndex(({ index }) => index === from.index)
+  const position = own.findIndex(({ index }) => index === from.index)
   const tenth = Math.ceil(own.length / 10)
   switch (key) {
     case 'ArrowLeft':
@@ -40,9 +40,9 @@ export function targetAfterKey(targets: readonly Target[], from: Target, key: st
     case 'ArrowRight':
       return own.find(({ index }) => index > from.index) ?? from
     case 'PageUp':
-      return own[place + tenth] ?? own.at(-1)
+      return own[position + tenth] ?? own.at(-1)
     case 'PageDown':
-      return own[place - tenth] ?? own[0]
+      return own[position - tenth] ?? own[0]
     case 'Home':
       return own[0]
     case 'End':
