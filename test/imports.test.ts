@@ -25,12 +25,14 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'lessons/exercises': ['sim/core', 'sim/protocols', 'sim/trace', 'lessons', 'locales'],
   'sim/invariants': [...MODEL, 'sim/engine', 'sim/script'],
   'sim/engine': ['sim/core', 'sim/protocols', 'sim/faults', 'sim/script'],
-  session: [...MODEL, 'sim/engine', 'sim/script', 'fflate', 'gifenc', 'mediabunny'],
+  // Turns what earlier releases stored into today's JSON.
+  migrations: ['sim/core'],
+  session: [...MODEL, 'migrations', 'sim/engine', 'sim/script', 'fflate', 'gifenc', 'mediabunny'],
   // A user's script can access only what is passed to it.
   'sim/script': ['sim/core', 'acorn'],
-  experiments: ['sim/invariants', ...MODEL, 'sim/engine', 'sim/script'],
+  experiments: ['sim/invariants', ...MODEL, 'migrations', 'sim/engine', 'sim/script'],
   // The reader of files, which the page, the command and the library share.
-  formats: [...MODEL, 'session', 'experiments', 'locales', 'jsonc-parser'],
+  formats: [...MODEL, 'migrations', 'session', 'experiments', 'locales', 'jsonc-parser'],
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
   // The page reads configuration files too, so this part may not use Node.
@@ -109,6 +111,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   // Everything but the engine: the shell never sees a thread.
   app: [
     ...MODEL,
+    'migrations',
     'lessons',
     'lessons/exercises',
     'session',

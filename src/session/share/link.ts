@@ -3,6 +3,8 @@
  * the whole scenario, so that the reader computes the same run, and the digest, so that a mismatch is
  * detected. Under `#KINDz=` the JSON is deflated first. Links are untrusted input.
  */
+
+import { mayDifferSince } from '../../migrations/corrections.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import {
@@ -15,7 +17,6 @@ import {
 import { presetsOf } from '../../sim/core/scenario-variation.ts'
 import { readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
-import { mayDifferSince } from './corrections.ts'
 import type { inflate } from './deflate.ts'
 
 /** A link's contents. */

@@ -11,7 +11,7 @@ export interface Digest {
  * The rules edition. It is raised when a protocol or fault is corrected in a way that changes digests, so
  * that an older link can explain why its result differs.
  */
-export const RULES_EDITION = 8
+export const RULES_EDITION = 9
 
 export const EMPTY_DIGEST: Digest = { high: 0x6a09e667, low: 0xbb67ae85 }
 

@@ -1,5 +1,5 @@
 /** Finds the shared runs that a corrected rule may have changed, where no digest can tell. */
-import type { Scenario } from '../../sim/core/scenario.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
 
 /** The edition that corrected SWIM's `paper` dialect and the central monitor. */
 const CORRECTED_EDITION = 8
