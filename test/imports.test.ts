@@ -30,7 +30,8 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   session: [...MODEL, 'migrations', 'sim/engine', 'sim/script', 'fflate', 'gifenc', 'mediabunny'],
   // A user's script can access only what is passed to it.
   'sim/script': ['sim/core', 'acorn'],
-  experiments: ['sim/invariants', ...MODEL, 'migrations', 'sim/engine', 'sim/script'],
+  // A plan's protocol axis gives each protocol the settings of the playground's menu.
+  experiments: ['sim/invariants', ...MODEL, 'migrations', 'session', 'sim/engine', 'sim/script'],
   // The reader of files, which the page, the command and the library share.
   formats: [...MODEL, 'migrations', 'session', 'experiments', 'locales', 'jsonc-parser'],
   // Nodes that join real clusters also run in the terminal.

@@ -4,7 +4,8 @@
  */
 
 import { capabilitiesOf } from '../model/capabilities.ts'
-import { defaultScenario, type RunHandle } from '../session/session.ts'
+import { defaultScenario } from '../session/default-scenario.ts'
+import type { RunHandle } from '../session/session.ts'
 import type { Router } from './route.ts'
 
 export interface Opening {

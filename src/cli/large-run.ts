@@ -107,6 +107,7 @@ function sampleRounds(scenario: Scenario, rounds: number, onProgress?: OnProgres
     protocol,
     nodes,
     seed,
+    params,
     rounds,
     messages,
     killed,

@@ -1,6 +1,7 @@
 /** Runs a scenario and summarises it: digest, message counts, failures and false positives. */
 
 import { absentNodes } from '../sim/core/actions/schedule.ts'
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../sim/core/records/digest.ts'
 import { REASONS } from '../sim/core/records/event.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
@@ -32,6 +33,8 @@ export interface RunReport {
   readonly protocol: string
   readonly nodes: number
   readonly seed: number
+  /** Every parameter, including those that the scenario left out. */
+  readonly params: Params
   readonly rounds: number
   readonly digest: string
   /** The number of messages sent, including duplicates. */
@@ -100,6 +103,7 @@ export function createReporter(scenario: Scenario) {
       protocol,
       nodes,
       seed,
+      params,
       rounds,
       digest: digestHex(digest),
       ...counts,

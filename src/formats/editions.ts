@@ -1,8 +1,9 @@
 /**
  * The rules edition that a file names. Edition 7 shortened the ticks of the φ presets, so a file that names none
- * has two readings. Such a file gets the current edition, and a warning for each time that has changed.
+ * has two readings. Such a file gets the shorter ticks, and a warning for each time that has changed.
  */
 
+import { FIXED_TIMEOUTS_EDITION } from '../migrations/default-timeouts.ts'
 import { parametersOf, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, Params } from '../sim/core/parameters/parameter.ts'
 import { RULES_EDITION } from '../sim/core/records/digest.ts'
@@ -15,6 +16,9 @@ import { cleanNumber } from './values.ts'
 
 /** The last edition in which the φ presets had long ticks. */
 export const FORMER_EDITION = 6
+
+/** The two readings to compare. Editions after these changed default timeouts too, which is no reason to warn. */
+export const TWO_READINGS = [FORMER_EDITION, FIXED_TIMEOUTS_EDITION]
 
 /** One reading of a scenario. The clean form has the actions in the order of the file. */
 export interface TimedScenario {
@@ -82,14 +86,14 @@ export function changedTimes(
   return [...inActions, ...compare(childOf(field, 'params'), timesAmong(declared), formerParams, params)]
 }
 
-/** Adds the warnings ahead of any others, because the page shows only the first. */
-export function warnOfChangedTimes(changes: readonly ChangedTime[]): void {
+/** Adds the warnings ahead of any others, because the page shows only the first. The file is read under `current`. */
+export function warnOfChangedTimes(changes: readonly ChangedTime[], current = RULES_EDITION): void {
   for (const { field, formerMs, currentMs } of changes) {
     const { warnings } = field.source
     const earlier = warnings.filter(({ code }) => code === 'two-editions')
     if (earlier.length === MAX_WARNINGS) return
     if (earlier.some(({ values }) => values.path === field.path)) continue
-    const details = { formerMs, currentMs, former: FORMER_EDITION, current: RULES_EDITION }
+    const details = { formerMs, currentMs, former: FORMER_EDITION, current }
     warnings.splice(earlier.length, 0, errorAt(field, 'two-editions', details))
   }
 }

@@ -2,10 +2,11 @@
  * The format of a lesson that a teacher wrote, and its reader. A playlist is such a lesson, in which a stop may
  * go without a question. The texts are never treated as HTML.
  */
+import { withFormerPreset } from '../migrations/comparisons.ts'
+import { FIXED_TIMEOUTS_EDITION } from '../migrations/default-timeouts.ts'
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
-import { FURTHEST_TICK, withFormerPreset } from '../session/share/link.ts'
+import { FURTHEST_TICK } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
-import { RULES_EDITION } from '../sim/core/records/digest.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { TimeBase } from '../sim/core/time/clock.ts'
@@ -150,10 +151,10 @@ export function readWrittenLesson(
   const changes = read.flatMap((stop) => stop.changes)
   const changedNumbers = changes.filter(({ isPresetValue }) => !isPresetValue)
   // A preset's latency can change a right answer. Every warning names the same fix, so one about it is enough.
-  warnOfChangedTimes(changedNumbers.length > 0 ? changedNumbers : changes.slice(0, 1))
+  warnOfChangedTimes(changedNumbers.length > 0 ? changedNumbers : changes.slice(0, 1), FIXED_TIMEOUTS_EDITION)
   return {
     lesson: {
-      rules: rules ?? RULES_EDITION,
+      rules: rules ?? FIXED_TIMEOUTS_EDITION,
       version,
       title,
       questions: read.map(({ question }) => question),
@@ -177,7 +178,8 @@ function readQuestion(
   rules: number | undefined,
 ): { question: QuestionJson; scenario: Scenario; changes: ChangedTime[] } {
   const fields = fieldsOf(field, QUESTION_KEYS, OPEN)
-  const { clean, scenario } = readWrittenScenario(fields.scenario, registry, rules)
+  const edition = rules ?? FIXED_TIMEOUTS_EDITION
+  const { clean, scenario } = readWrittenScenario(fields.scenario, registry, edition)
   const { params: timeBase, nodes } = scenario
   const maximum = Math.min(FURTHEST_TICK, MAX_ROUNDS * timeBase.ticksPerRound)
   const readTick = (tick: Field, minimum: number): number =>

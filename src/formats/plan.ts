@@ -11,6 +11,7 @@ import {
   type SweepPlan,
   unsuitedWarnings,
 } from '../experiments/sweep/plan.ts'
+import { resetsProtocols } from '../migrations/protocol-axis.ts'
 import { LOSS } from '../sim/core/actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter } from '../sim/core/parameters/parameter.ts'
@@ -26,6 +27,7 @@ import {
   readQuietly,
   readRules,
   type TimedScenario,
+  TWO_READINGS,
   warnOfChangedTimes,
 } from './editions.ts'
 import {
@@ -80,16 +82,18 @@ export function readWrittenPlan(field: Field, registry: Registry, rules?: number
   // A large plan is slow to read twice, and only a preset that has changed gives it a second reading.
   const hasChanged = ({ scenario }: Cell): boolean =>
     declarationNamed(scenario.protocol)?.presets?.some(({ former }) => former?.(FORMER_EDITION)) ?? false
-  if (edition === undefined && written.plan.cells.some(hasChanged)) warnOfFormerPlan(field, written, registry)
+  if (edition === undefined && written.plan.cells.some(hasChanged)) warnOfFormerPlan(field, registry)
   for (const { code, values } of unsuitedWarnings(written.plan, registry))
     warn(fieldNamed(field, 'measure'), code, values)
   return written
 }
 
 /** A plan exists for its figures, so the latency that its presets had in the former edition counts too. */
-function warnOfFormerPlan(field: Field, current: WrittenPlan, registry: Registry): void {
-  const former = readQuietly(field, (quiet) => readPlanIn(FORMER_EDITION, quiet, registry))
-  if (former === null) return
+function warnOfFormerPlan(field: Field, registry: Registry): void {
+  const [former, current] = TWO_READINGS.map((rules) =>
+    readQuietly(field, (quiet) => readPlanIn(rules, quiet, registry)),
+  )
+  if (!former || !current) return
   const [before, now] = [timedCellsOf(field, former), timedCellsOf(field, current)]
   for (const [index, cell] of now.entries())
     warnOfChangedTimes(changedTimes(cell.field, before[index] as TimedScenario, cell, registry))
@@ -148,7 +152,7 @@ function readPlanIn(rules: number | undefined, field: Field, registry: Registry)
     return { version: 1, rules, measure, ...axes }[key]
   })
   if (used.size > 0 && Object.keys(recordOf(base)).length > 0) warn(base, 'ignored-value')
-  if (lines && isOverridden(lines.name, across.name)) warn(entry('lines'), 'ignored-value')
+  if (lines && isOverridden(lines.name, across.name, rules)) warn(entry('lines'), 'ignored-value')
 
   /** Validates a cell's scenario, and blames the value of an axis if the error is about it. */
   const readCell = (scenario: RawScenario, cell: Omit<Cell, 'scenario'>): Result<Scenario> => {
@@ -210,9 +214,9 @@ function cleanAxisValue(
 }
 
 /** Whether the `across` axis, which is applied last, undoes the `lines` axis. */
-function isOverridden(lines: string, across: string): boolean {
+function isOverridden(lines: string, across: string, rules: number | undefined): boolean {
   const survives = [...AXIS_NAMES, ...CLUSTER_PARAMETERS.map(({ name }) => name)].includes(lines)
-  return lines === across || (across === 'protocol' && !survives)
+  return lines === across || (across === 'protocol' && resetsProtocols(rules) && !survives)
 }
 
 /** The protocol that a scenario declares, whose settings an axis can vary. */

@@ -10,7 +10,7 @@ import { MAX_FILE_LENGTH, type SavedRun } from '../session/share/file.ts'
 import { err, type FileKind, type InputError, type Result } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
-import { FORMER_EDITION, readQuietly, readRules } from './editions.ts'
+import { readQuietly, readRules, TWO_READINGS } from './editions.ts'
 import { decodeText } from './encoding.ts'
 import { attempt, check, childOf, type Field, fieldNamed, Rejection, reject, rootField } from './field.ts'
 import { readWrittenIncident } from './incident.ts'
@@ -159,15 +159,17 @@ function planInExport(text: string): string | null {
   return last.startsWith('# {') ? json : null
 }
 
-/** If a file that names no edition is valid only under the former one, its error says so. */
+/** If a file that names no edition is valid only under an earlier one, its error says so. */
 function readJson(field: Field, kinds: readonly Kind[], options: Options): Content {
   const read = attempt(() => readContent(field, kinds, options))
   if (read.ok) return read.value
   const { code, values } = read.error
   if (isRecord(field.value) && fieldNamed(field, 'rules').value === undefined) {
-    const named = { ...field, value: { ...field.value, rules: FORMER_EDITION } }
-    if (readQuietly(named, (quiet) => readContent(quiet, kinds, options)))
-      throw new Rejection({ code, values: { ...values, validEdition: FORMER_EDITION } })
+    const { value } = field
+    const validEdition = TWO_READINGS.findLast((rules) =>
+      readQuietly({ ...field, value: { ...value, rules } }, (quiet) => readContent(quiet, kinds, options)),
+    )
+    if (validEdition) throw new Rejection({ code, values: { ...values, validEdition } })
   }
   throw new Rejection(read.error)
 }

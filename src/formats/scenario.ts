@@ -3,6 +3,7 @@
  * `checkScenario` has the simulator validate that and finds the place of the error.
  */
 
+import { readStoredScenario } from '../migrations/default-timeouts.ts'
 import { isCall } from '../sim/core/actions/chosen-calls.ts'
 import type { Fault } from '../sim/core/actions/fault.ts'
 import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
@@ -14,7 +15,6 @@ import {
   MAXIMUM_ACTIONS,
   type Registry,
   readAction,
-  readScenario,
   SCENARIO_KEYS,
   type Scenario,
 } from '../sim/core/scenario.ts'
@@ -36,10 +36,10 @@ import {
 import {
   type ChangedTime,
   changedTimes,
-  FORMER_EDITION,
   readQuietly,
   readRules,
   type TimedScenario,
+  TWO_READINGS,
   warnOfChangedTimes,
 } from './editions.ts'
 import {
@@ -86,7 +86,7 @@ export function readFormerScenario(
   registry: Registry,
 ): { scenario: Scenario; changes: ChangedTime[] } | null {
   if (fieldNamed(field, 'preset').value === undefined) return null
-  const [former, current] = [FORMER_EDITION, undefined].map((rules) =>
+  const [former, current] = TWO_READINGS.map((rules) =>
     readQuietly(field, (quiet) => readWrittenScenario(quiet, registry, rules)),
   )
   if (!former || !current) return null
@@ -156,9 +156,9 @@ export function checkScenario(
   registry: Registry,
   rules?: number,
 ): Scenario {
-  const read = readScenario(clean, registry, rules)
+  const read = readStoredScenario(clean, registry, rules)
   if (read.ok) return read.value
-  const bare = readScenario({ ...clean, actions: [] }, registry, rules)
+  const bare = readStoredScenario({ ...clean, actions: [] }, registry, rules)
   if (!bare.ok) {
     const name = nameIn(bare.error)
     const isParameter = matchName(name, SCENARIO_KEYS) === undefined

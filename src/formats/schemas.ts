@@ -2,6 +2,7 @@
  * The JSON Schemas (draft 7) of scenarios, plans and lessons, generated from the declarations. They cannot
  * express the rules that relate two values, such as that a node exists.
  */
+
 import { MEASURES } from '../experiments/sweep/measures.ts'
 import { MAX_CELLS, MAX_SEED, MAX_TRIALS, type PLAN_KEYS } from '../experiments/sweep/plan.ts'
 import { enFaultFields, enFaults } from '../locales/en/faults.ts'
@@ -15,6 +16,7 @@ import type { Fault } from '../sim/core/actions/fault.ts'
 import { LOSS } from '../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, Unit } from '../sim/core/parameters/parameter.ts'
+import { hasGrowingDefault } from '../sim/core/parameters/timeouts.ts'
 import { RULES_EDITION } from '../sim/core/records/digest.ts'
 import { MAXIMUM_MEMBERS } from '../sim/core/records/event.ts'
 import { DEFAULT_NODES, DEFAULT_SEED, isTargetField, MAXIMUM_ACTIONS } from '../sim/core/scenario.ts'
@@ -147,6 +149,7 @@ function propertiesOf(
   const schemaOf = (parameter: Parameter): Schema => ({
     ...schemaOfValue(parameter),
     ...(typeof parameter.default !== 'function' &&
+      !hasGrowingDefault(parameter) &&
       !isTargetField(parameter) && { default: parameter.default }),
     title: texts[parameter.name]?.label,
     description: parameterHint(texts, parameter),

@@ -1,6 +1,7 @@
 /** The moment that a visitor sees first, and that Start over returns to. */
 import { sameScenario } from '../sim/core/same-scenario.ts'
-import { defaultScenario, type Run } from './session.ts'
+import { defaultScenario } from './default-scenario.ts'
+import type { Run } from './session.ts'
 import { explicitMember } from './topic/topic-reducer.ts'
 
 /** At this tick every list is full, and the next message has rows that win and rows that lose. */

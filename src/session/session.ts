@@ -6,7 +6,7 @@
 import { type FaultSchedule, scheduleOf } from '../sim/core/actions/schedule.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import type { InputError, Result } from '../sim/core/result.ts'
-import { type Action, type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
+import type { Action, Registry, Scenario } from '../sim/core/scenario.ts'
 import { scenarioDeclaration, withUndeclaredKinds } from '../sim/core/user-code/custom-protocol.ts'
 import type { Frame } from '../sim/trace/frame.ts'
 import type { Incident } from '../sim/trace/incident.ts'
@@ -19,6 +19,7 @@ import { createReconciler } from './commands/reconciler.ts'
 import { createScheduleCommands, type ScheduleCommands } from './commands/schedule-commands.ts'
 import { createVisitCommands, type VisitCommands } from './commands/visit-commands.ts'
 import { createRaceCommands, type RaceCommands } from './comparison/race-commands.ts'
+import { defaultScenario } from './default-scenario.ts'
 import { createIncidentCommands, type IncidentCommands, withIncidents } from './incident/commands.ts'
 import type { Replay } from './incident/replay.ts'
 import type { Controls } from './player/controls.ts'
@@ -374,20 +375,4 @@ export function openRun(
   const shared = read.value
   const asks = !isConfirmed && megabytesToConfirm(shared.scenario, registry, device) !== null
   return createRun({ ...options, scenario: asks ? defaultScenario(registry) : shared.scenario, shared })
-}
-
-/**
- * The scenario for a first visit. With push-pull, a two-second timeout is enough: a killed node is detected
- * after eight rounds, without false positives. The parameters' defaults are the original system's, where it
- * takes twenty; they cannot change because links omit them. A fixed latency lets each round end with its
- * replies delivered.
- */
-const DEFAULT_SCENARIO = {
-  params: { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 },
-}
-
-export function defaultScenario(registry: Registry, nodes = 12): Scenario {
-  const read = readScenario({ ...DEFAULT_SCENARIO, nodes }, registry)
-  if (!read.ok) throw new Error('the opening scenario is no scenario')
-  return read.value
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { defaultScenario } from '../../src/session/default-scenario.ts'
 import { OPENING } from '../../src/session/opening.ts'
-import { defaultScenario, type Run } from '../../src/session/session.ts'
+import type { Run } from '../../src/session/session.ts'
 import { stepAt } from '../../src/session/steps/steps.ts'
 import { ABSENT } from '../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'

@@ -13,8 +13,8 @@ import { en } from '../../src/locales/en.ts'
 import { choiceLabel } from '../../src/locales/label.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { isTickDuration, nearestTick } from '../../src/model/rounds-input.ts'
+import { defaultScenario } from '../../src/session/default-scenario.ts'
 import { OPENING } from '../../src/session/opening.ts'
-import { defaultScenario } from '../../src/session/session.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { pickProtocol } from '../support/pick-protocol.ts'
@@ -109,6 +109,6 @@ test('an experiment says which cells a setting belongs to, and leaves a preset�
       registry,
       en,
     )
-  expect(stated('protocol', ['swim', 'timestamps'])).toContain(' · timestamps (Exchange: push · ')
+  expect(stated('protocol', ['swim', 'timestamps'])).toContain(' · timestamps (Ticks per round: 20')
   expect(stated('preset', ['consul', 'nomad'])).not.toContain(en.parameters.dialect.label)
 })

@@ -1,4 +1,4 @@
-import { defaultScenario } from '../../src/session/session.ts'
+import { defaultScenario } from '../../src/session/default-scenario.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'

@@ -9,7 +9,6 @@ import { simulate } from '../../src/index.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { createRng, type Rng } from '../../src/sim/core/math/rng.ts'
 import type { Parameter } from '../../src/sim/core/parameters/parameter.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { CASES, share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { contentOf, read, sample, sampleJson, sentenceOf } from '../support/files.ts'
 import { digestOf, play } from '../support/play.ts'
@@ -126,7 +125,7 @@ test('a rewritten lesson asks the same about the same run', () => {
         kind: 'lesson',
         lesson: {
           version: 1,
-          rules: RULES_EDITION,
+          rules: 8,
           title: 'Tod',
           questions: [{ ...question, scenario: expect.anything() }],
         },

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { showMoment } from '../../src/app/lessons/custom/stops.ts'
 import { readFile } from '../../src/formats/reader.ts'
-import { defaultScenario } from '../../src/session/session.ts'
+import { defaultScenario } from '../../src/session/default-scenario.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { WORKER_REGISTRY as registry } from '../../src/sim/engine/browser-registry.ts'
 import { openFile, openLocalRun } from '../support/open-run.ts'

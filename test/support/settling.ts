@@ -2,7 +2,7 @@
 import { initialScenarioOf } from '../../src/app/playground/controls/changes.ts'
 import { faultChoicesFor, faultContextOf } from '../../src/app/playground/faults/fault-choices.ts'
 import { defaultFaultDraft, parseFaultDraft } from '../../src/app/playground/faults/fault-draft.ts'
-import { defaultScenario } from '../../src/session/session.ts'
+import { defaultScenario } from '../../src/session/default-scenario.ts'
 import { classifyBelief } from '../../src/sim/core/members/truth.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'

@@ -1,9 +1,10 @@
 /** Saves the run for a reload or a return to the page, and restores it then. */
 
 import { checkBranchLimit, rootBranch } from '../../session/branches.ts'
+import { defaultScenario } from '../../session/default-scenario.ts'
 import { pageSettings } from '../../session/page-parts.ts'
 import { megabytesToConfirm } from '../../session/samples/limits.ts'
-import { defaultScenario, peek, type RunHandle } from '../../session/session.ts'
+import { peek, type RunHandle } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { ok } from '../../sim/core/result.ts'
 import type { Page } from '../page.ts'

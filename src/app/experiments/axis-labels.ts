@@ -1,7 +1,8 @@
 /** Labels for a sweep's axes and values. */
 
 import { groups } from 'd3'
-import { type Cell, CLUSTER, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { CLUSTER } from '../../experiments/sweep/axes.ts'
+import type { Cell, SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'

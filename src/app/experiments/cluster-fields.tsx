@@ -17,13 +17,19 @@ import {
   validateDraftValue,
 } from '../playground/settings/settings-draft.ts'
 import { axisLabel } from './axis-labels.ts'
-import { actionsOf, draftCellsOf, fixedParameters, saferTimeoutMs, withTimeout } from './draft-cluster.ts'
+import {
+  actionsOf,
+  draftCellsOf,
+  fixedParameters,
+  ignoredSettings,
+  saferTimeoutMs,
+  withTimeout,
+} from './draft-cluster.ts'
 import { LabelledNumber, LabelledSelect } from './form-fields.tsx'
 import {
   type ClusterName,
   clusterNamesOf,
   clusterOf,
-  ignoredSettings,
   type PlanDraft,
   varies,
   withCluster,
@@ -69,7 +75,7 @@ export function ClusterFields({ draft, original, name, registry, change }: Props
   const taken = name === protocol ? clusterNamesOf(draft) : []
   const others = cluster.code === undefined ? registry.protocols.map((one) => one.name) : [protocol]
   const faults = actionsOf(cluster).filter((action) => !isSteady(action)).length
-  const ignored = ignoredSettings(draft, name)
+  const ignored = ignoredSettings(draft, name, cells)
   const saferMs = saferTimeoutMs(draft, cells)
   return (
     <fieldset className="measure-fields">

@@ -52,7 +52,7 @@ export function comparisonPlan(
   const [first, second] = here.protocol === there.protocol ? ['A', 'B'] : [here.protocol, there.protocol]
   const clusters = { [first]: clusterOf(here), [second]: clusterOf(there) }
   const clusterAxis = { name: 'cluster', values: [first, second] }
-  // The simplest plan comes first. A protocol axis would give the other protocol its default timeouts.
+  // The simplest plan comes first. A protocol axis would not keep what the user has set for the other protocol.
   const candidates = [
     // An axis with a single seed says that the question is about chance.
     setting === 'seed' && {

@@ -1,16 +1,12 @@
 /** Reads a draft's cluster as its axes vary it. Unlike a plan's cells, this works while a field is invalid. */
 
-import { applyAxes, CLUSTER } from '../../experiments/sweep/plan.ts'
+import { applyAxes, CLUSTER } from '../../experiments/sweep/axes.ts'
+import { withFixedTimeouts } from '../../migrations/default-timeouts.ts'
 import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { isSteady } from '../../sim/core/actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
-import { safeTimeoutRounds } from '../../sim/core/parameters/main-parameter.ts'
-import {
-  defaultOf,
-  type Parameter,
-  type ParameterValue,
-  type Params,
-} from '../../sim/core/parameters/parameter.ts'
+import { fillDefaults, type Parameter, type Params } from '../../sim/core/parameters/parameter.ts'
+import { safeTimeoutRounds, withDefaultTimeouts } from '../../sim/core/parameters/timeouts.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { DEFAULT_NODES, isRecord, type Registry, readAction } from '../../sim/core/scenario.ts'
@@ -48,12 +44,11 @@ export function draftCellsOf(draft: PlanDraft, name: ClusterName, registry: Regi
 function cellOf(raw: RawScenario, registry: Registry): DraftCell | undefined {
   const protocol = protocolOf(raw, registry)
   if (!protocol) return undefined
-  const given = (isRecord(raw.params) ? raw.params : {}) as Params
-  const params: Record<string, ParameterValue> = {}
-  for (const parameter of parametersOf(protocol))
-    params[parameter.name] =
-      given[parameter.name] ?? parameter.former?.(Number(raw.rules), params) ?? defaultOf(parameter, params)
+  const stored = withFixedTimeouts(raw).params
   const nodes = Number(raw.nodes ?? DEFAULT_NODES)
+  const declared = parametersOf(protocol)
+  const given = withDefaultTimeouts(declared, (isRecord(stored) ? stored : {}) as Params, nodes)
+  const params = fillDefaults(declared, given, Number(raw.rules))
   const steady = actionsOf(raw).find(isSteady)
   // The action may leave its percentage to the default.
   const read = readAction(steady, { faults: registry.faults, nodes })
@@ -90,6 +85,20 @@ export function fixedParameters(draft: PlanDraft, cells: readonly DraftCell[]): 
       (!varies(draft, PROTOCOL) || CLUSTER_PARAMETERS.some((shared) => shared.name === name)) &&
       new Set(cells.map(({ params }) => params[name])).size === 1,
   )
+}
+
+/** Returns the settings of a cluster that no cell has, because a protocol axis gives each protocol its own. */
+export function ignoredSettings(
+  draft: PlanDraft,
+  name: ClusterName,
+  cells: readonly DraftCell[],
+): readonly string[] {
+  if (!varies(draft, PROTOCOL)) return []
+  return Object.entries(clusterOf(draft, name).params ?? {})
+    .filter(
+      ([one, value]) => !varies(draft, one) && !cells.some(({ params }) => Object.is(params[one], value)),
+    )
+    .map(([one]) => one)
 }
 
 /**

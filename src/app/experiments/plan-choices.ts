@@ -1,13 +1,15 @@
 /** What the experiment form offers for a draft: measures, settings to vary, and their values. */
 
+import { CLUSTER } from '../../experiments/sweep/axes.ts'
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { MEASURES } from '../../experiments/sweep/measures.ts'
-import { type Axis, CLUSTER, readPlan } from '../../experiments/sweep/plan.ts'
+import { type Axis, readPlan } from '../../experiments/sweep/plan.ts'
+import { readStoredScenario } from '../../migrations/default-timeouts.ts'
 import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
-import { type Registry, readScenario } from '../../sim/core/scenario.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
 import { nodeCountParameter, SEED } from '../playground/settings/settings-draft.ts'
 import { commonParameters, type DraftCell, draftCellsOf } from './draft-cluster.ts'
 import {
@@ -141,7 +143,7 @@ function usualAxis(context: DraftContext, name: string): Axis {
   if (choices) return { name, values: choices.slice(0, MAX_SUGGESTED_LINES) }
   if (name === LOSS.name) return { name, values: [0, 10, 30] }
   if (name === 'nodes') {
-    const read = readScenario(clusterOf(draft, clusterNamesOf(draft)[0] ?? null), registry, draft.rules)
+    const read = readStoredScenario(clusterOf(draft, clusterNamesOf(draft)[0] ?? null), registry, draft.rules)
     return { name, values: read.ok ? sizesAround({ scenario: read.value, registry }) : [] }
   }
   const parameter = parameterNamed(context, name)

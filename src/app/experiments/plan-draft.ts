@@ -3,23 +3,19 @@
  * the form does not show stays as it was. A draft may be invalid.
  */
 
+import { CLUSTER } from '../../experiments/sweep/axes.ts'
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { measuresFor } from '../../experiments/sweep/measures.ts'
-import { type Axis, CLUSTER } from '../../experiments/sweep/plan.ts'
+import type { Axis } from '../../experiments/sweep/plan.ts'
+import { readStoredScenario } from '../../migrations/default-timeouts.ts'
 import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
+import { defaultScenario } from '../../session/default-scenario.ts'
 import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
-import { defaultScenario } from '../../session/session.ts'
 import { steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
 import { TOPOLOGY } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
-import {
-  checkSupported,
-  type Registry,
-  readScenario,
-  type Scenario,
-  withoutDefaults,
-} from '../../sim/core/scenario.ts'
+import { checkSupported, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 
@@ -107,14 +103,6 @@ export function clusterOf({ scenario, clusters }: PlanDraft, name: ClusterName):
   return (name === null ? scenario : clusters?.[name]) ?? {}
 }
 
-/** Returns the settings of a cluster that have no effect, because a protocol axis gives each protocol its defaults. */
-export function ignoredSettings(draft: PlanDraft, name: ClusterName): readonly string[] {
-  if (!varies(draft, PROTOCOL)) return []
-  const cluster = clusterOf(draft, name)
-  const kept = withValue(cluster, PROTOCOL, '').params as object
-  return Object.keys(cluster.params ?? {}).filter((one) => !(one in kept))
-}
-
 export function withCluster(draft: PlanDraft, name: ClusterName, scenario: RawScenario): PlanDraft {
   return name === null
     ? { ...draft, scenario }
@@ -133,7 +121,7 @@ export function withProtocol(
   original = draft,
 ): PlanDraft {
   const old = clusterOf(draft, name)
-  const read = readScenario(old, registry, draft.rules)
+  const read = readStoredScenario(old, registry, draft.rules)
   const earlier = clusterNamesOf(original)
     .map((one) => clusterOf(original, one))
     .find((one) => (one.protocol ?? registry.protocols[0]?.name) === protocol)

@@ -1,5 +1,7 @@
 /** Recognises the experiment of a race. Like a race's question, it follows from how the two sides differ. */
-import { CLUSTER, type SweepPlan, unsuitedWarnings } from '../../experiments/sweep/plan.ts'
+
+import { CLUSTER } from '../../experiments/sweep/axes.ts'
+import { type SweepPlan, unsuitedWarnings } from '../../experiments/sweep/plan.ts'
 import { findingsIn } from '../../locales/findings.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Pairing } from '../../model/race/pairing.ts'

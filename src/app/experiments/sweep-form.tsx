@@ -1,9 +1,9 @@
 /** The form in which a plan is changed. */
 
 import { useMemo, useState } from 'react'
+import { CLUSTER } from '../../experiments/sweep/axes.ts'
 import {
   type Axis,
-  CLUSTER,
   DEFAULT_PLAN_SEED,
   DEFAULT_TRIALS,
   planText,

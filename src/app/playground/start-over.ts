@@ -1,7 +1,8 @@
 /** The ways back to a run that the user knows. Each is one undo step. */
 
+import { defaultScenario } from '../../session/default-scenario.ts'
 import { OPENING } from '../../session/opening.ts'
-import { defaultScenario, type SessionHandle } from '../../session/session.ts'
+import type { SessionHandle } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { DEFAULT_VIEW } from '../../views/registry.ts'

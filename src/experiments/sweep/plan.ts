@@ -3,14 +3,16 @@
  * the only input, so it gives the same numbers on any machine with any number of threads.
  */
 
+import { readStoredScenario } from '../../migrations/default-timeouts.ts'
 import { LATER_PARAMETERS } from '../../sim/core/parameters/later-parameters.ts'
 import { type ParameterValue, readInteger } from '../../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { digestOfText, RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { abbreviateValue, err, type InputError, ok, type Result } from '../../sim/core/result.ts'
-import { isRecord, type Registry, readEdition, readScenario, type Scenario } from '../../sim/core/scenario.ts'
-import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
+import { isRecord, type Registry, readEdition, type Scenario } from '../../sim/core/scenario.ts'
+import type { RawScenario } from '../../sim/core/scenario-variation.ts'
 import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { applyAxes, type Base } from './axes.ts'
 import type { Measure } from './measure.ts'
 import { MEASURES, measuresFor } from './measures.ts'
 
@@ -57,8 +59,6 @@ export const PLAN_KEYS = [
   'trials',
   'seed',
 ] as const
-/** The axis whose values name the plan's `clusters`. */
-export const CLUSTER = 'cluster'
 export const DEFAULT_TRIALS = 100
 export const DEFAULT_PLAN_SEED = 1
 export const MAX_CELLS = 10_000
@@ -92,7 +92,7 @@ type CellReader = (scenario: RawScenario, cell: Omit<Cell, 'scenario'>) => Resul
 export function readPlan(
   raw: unknown,
   registry: Registry,
-  readCell: CellReader = (scenario) => readScenario(scenario, registry),
+  readCell: CellReader = (scenario) => readStoredScenario(scenario, registry),
 ): Result<SweepPlan> {
   if (!isRecord(raw)) return err('missing', { name: 'a plan' })
   const unknown = Object.keys(raw).find((key) => key !== '$schema' && !PLAN_KEYS.some((one) => one === key))
@@ -164,13 +164,6 @@ function readAxis(name: string, raw: unknown): Result<Axis> {
   return ok({ name: raw.name, values })
 }
 
-/** The sources of the cells: a base scenario to vary, and complete scenarios by name. */
-interface Base {
-  readonly rules: number
-  readonly scenario: RawScenario
-  readonly clusters: RawScenario
-}
-
 function cellsOf(
   base: Base,
   across: Axis,
@@ -209,39 +202,6 @@ function sizeOf({ actions, code }: RawScenario): number {
     // It is nested too deeply for the stack.
     return Number.POSITIVE_INFINITY
   }
-}
-
-/**
- * Applies one value of each axis: `cluster` first, then `preset`, which sets all parameters, then the rest.
- */
-export function applyAxes(
-  { rules, scenario, clusters }: Base,
-  given: readonly { readonly name: string; readonly value: ParameterValue }[],
-  registry: Registry,
-): Result<RawScenario> {
-  const whole = given.find(({ name }) => name === CLUSTER)
-  let written = scenario
-  if (whole) {
-    const found = Object.hasOwn(clusters, String(whole.value)) ? clusters[String(whole.value)] : null
-    if (!isRecord(found)) return err('missing', { name: `clusters.${abbreviateValue(whole.value)}` })
-    written = found
-  }
-  written = { rules, ...written }
-  for (const { value } of given.filter(({ name }) => name === 'preset')) {
-    const set = withPreset(written, value, registry)
-    if (set === null) {
-      const protocol =
-        registry.protocols.find(({ name }) => name === written.protocol) ?? registry.protocols[0]
-      const presets = protocol?.presets?.map(({ name }) => name).join(', ')
-      return presets
-        ? err('not-a-choice', { name: 'preset', choices: presets })
-        : err('unknown-parameter', { name: 'preset' })
-    }
-    written = set
-  }
-  for (const { name, value } of given.filter((one) => ![CLUSTER, 'preset'].includes(one.name)))
-    written = withValue(written, name, value)
-  return ok(written)
 }
 
 /** Leaves later parameters out of a key while they have their defaults, so that stored results still match. */

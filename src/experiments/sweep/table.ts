@@ -1,9 +1,13 @@
 /** Aggregates a sweep's results into a table with one row per cell and outcome, in comparable units. */
 
-import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
+import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
+import { type ParameterValue, type Params, valueIn } from '../../sim/core/parameters/parameter.ts'
+import { hasGrowingDefault } from '../../sim/core/parameters/timeouts.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { scriptCsv } from '../csv.ts'
 import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../statistics.ts'
 import { type BlockResult, blocksOf, measuredOutcomes, type TrialBlock } from './block.ts'
@@ -30,6 +34,8 @@ export interface Row {
   readonly p95: number | null
   /** The cell's period, if the outcome is in rounds and the plan's periods differ. See `comparableRow`. */
   readonly roundMs?: number
+  /** The cell's timeouts by parameter, which the plan may have left to their defaults. */
+  readonly timeouts: Params
 }
 
 /** Returns the rules edition under which the results were measured. */
@@ -77,7 +83,7 @@ function rowOf(
   const scaled = Float64Array.from(happened, (value) => value * factor)
   const { roundMs } = scenario.params
   const isMixed = unit === 'rounds' && plan.cells.some((cell) => cell.scenario.params.roundMs !== roundMs)
-  const labels = { line, across, outcome, unit, ...(isMixed && { roundMs }) }
+  const labels = { line, across, outcome, unit, ...(isMixed && { roundMs }), timeouts: timeoutsOf(scenario) }
   const counts = { trials: all.length, happened: happened.length }
   if (happened.length === 0) return { ...labels, ...counts, ...NO_STATISTICS }
   const { mean, sd, quantiles } = summarize(scaled)
@@ -92,6 +98,16 @@ function rowOf(
   const low = interval && Math.max(Math.min(least, mean), rounded(interval.low * scale))
   const high = interval && Math.min(Math.max(most, mean), rounded(interval.high * scale))
   return { ...labels, ...counts, mean, low, high, sd, ...quantiles }
+}
+
+function timeoutsOf(scenario: Scenario): Params {
+  const { params } = scenario
+  const timeouts = scenarioDeclaration(scenario, { protocols: DECLARATIONS }).parameters.filter(
+    (parameter) =>
+      (TIMEOUTS.includes(parameter.name) || hasGrowingDefault(parameter)) &&
+      parameter.applies?.(params) !== false,
+  )
+  return Object.fromEntries(timeouts.map((parameter) => [parameter.name, valueIn(params, parameter)]))
 }
 
 /** Rare events, whose rate is not zero just because no trial saw one. */

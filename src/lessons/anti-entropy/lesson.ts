@@ -21,7 +21,7 @@ const replicas = (params: object, actions: readonly object[], roundsPerSecond: n
     nodes: NODES,
     seed: 7,
     // Even the three messages of a digest exchange fit in one round.
-    params: { roundMs: 1000, latencyMinTicks: 2, latencyMaxTicks: 3, ...params },
+    params: { roundMs: 1000, latencyMinTicks: 2, latencyMaxTicks: 3, tombstoneMs: 10_000, ...params },
     actions,
   },
   viewState: { view: 'graph' },
@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([messages]) => messages === NODES },
     },
     {
-      ...replicas({ exchange: 'push-pull', tombstoneMs: 10_000 }, MISSED_DELETE, 2),
+      ...replicas({ exchange: 'push-pull' }, MISSED_DELETE, 2),
       askedTick: tickOf(17),
       lastRound: 31,
       form: { kind: 'choice', choices: 3 },

@@ -180,6 +180,7 @@ export const thrifty: Challenge = {
   scenario: {
     nodes: NODES,
     seed: 7,
+    params: { tFailMs: 5000 },
     actions: [
       { at: 0, kind: 'loss', percent: LOST_PERCENT },
       { at: KILLED_ROUND * 10, kind: 'kill', node: DEAD },

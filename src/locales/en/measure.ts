@@ -6,7 +6,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
   change: 'Change this experiment',
   settings: 'Protocol and network settings',
   ignoresSettings: (names: string): string =>
-    `With one line for each protocol, each runs with its own defaults. These settings are ignored: ${names}.`,
+    `The chosen protocols run with settings of their own. These are ignored: ${names}.`,
   keepsFaults: (count: number): string =>
     `The plan also schedules ${number(count)} ${plural(count, 'fault', 'faults')} in this cluster. To change that, edit the plan’s file.`,
   shortTimeout: (ms: number): string =>

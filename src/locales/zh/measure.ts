@@ -7,7 +7,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
   leftOut: '预定故障不计入。当前的丢包率从一开始就生效。',
   change: '修改这个实验',
   settings: '协议与网络设置',
-  ignoresSettings: (names) => `每个协议一条线时，各协议使用自己的默认值。以下设置不起作用：${names}。`,
+  ignoresSettings: (names) => `所选协议使用各自的设置。以下设置不起作用：${names}。`,
   keepsFaults: (count) => `计划还为这个集群安排了 ${number(count)} 个故障。如需修改，请编辑计划文件。`,
   shortTimeout: (ms) => `超时为 ${duration(ms)}时，误报可能使更新传播变慢。`,
   setTimeoutTo: (ms) => `改用 ${duration(ms)}`,

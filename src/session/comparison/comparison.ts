@@ -19,6 +19,7 @@ import {
   withoutDefaults,
 } from '../../sim/core/scenario.ts'
 import {
+  isVariation,
   type RawScenario,
   rescaleAction,
   type Variation,
@@ -56,20 +57,15 @@ export function readComparison(
   const isOld = typeof name === 'string'
   if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
   return {
-    changes: listOf(isOld ? [{ name, value }] : changes, MAX_CHANGES).flatMap(readChange),
+    changes: listOf(isOld ? [{ name, value }] : changes, MAX_CHANGES)
+      .filter(isVariation)
+      .map(({ name, value }) => ({ name, value })),
     without: readActions(without, registry),
     also: readActions(also, registry),
     both: both !== false,
     ...(brief === true && { brief }),
     ...(second === true && { second }),
   }
-}
-
-function readChange(raw: unknown): readonly Variation[] {
-  if (!isRecord(raw)) return []
-  const { name, value } = raw
-  const isValue = typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string'
-  return typeof name === 'string' && isValue ? [{ name, value }] : []
 }
 
 function readActions(raw: unknown, { faults, maximumNodes }: Registry): readonly Action[] {

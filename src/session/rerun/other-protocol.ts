@@ -9,13 +9,13 @@ import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { isChosenByUser, type ProtocolSettings, settingsFor, withSettings } from '../commands/new-cluster.ts'
-import { defaultScenario } from '../session.ts'
+import { defaultScenario } from '../default-scenario.ts'
 
 /** The parameters that describe the round and the network, and not the protocol. */
 export const NETWORK: readonly string[] = [...CLUSTER_PARAMETERS, TOPOLOGY].map(({ name }) => name)
 
 /** Returns those of the named parameters that are present. */
-function pickParams(params: Params, names: readonly string[]): Params {
+export function pickParams(params: Params, names: readonly string[]): Params {
   return Object.fromEntries(Object.entries(params).filter(([name]) => names.includes(name)))
 }
 

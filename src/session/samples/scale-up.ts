@@ -1,5 +1,5 @@
 /** Adapts a scenario to thousands of nodes. A timeout that is safe for a dozen causes false positives there. */
-import { safeTimeoutRounds } from '../../sim/core/parameters/main-parameter.ts'
+import { safeTimeoutRounds } from '../../sim/core/parameters/timeouts.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
 /** Returns T_fail in rounds; null if the protocol has no such timeout. */

@@ -2,12 +2,13 @@
  * The run file format: versioned JSON with everything that a link holds, plus all branches. Files are
  * untrusted input.
  */
+import { readStoredScenario } from '../../migrations/default-timeouts.ts'
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
-import { type Action, isRecord, type Registry, readAction, readScenario } from '../../sim/core/scenario.ts'
+import { type Action, isRecord, type Registry, readAction } from '../../sim/core/scenario.ts'
 import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES } from '../branches.ts'
 import { writeSpeed } from '../player/player-state.ts'
 import type { Visit } from '../state.ts'
-import { editionIn, readPosition, readShared, type SharedRun } from './link.ts'
+import { readPosition, readShared, type SharedRun } from './link.ts'
 
 /** A file's contents. */
 export interface SavedRun extends SharedRun {
@@ -80,7 +81,7 @@ export function parseRunFile(text: string, registry: Registry): Result<SavedRun>
 export function readSavedRun(raw: Readonly<Record<string, unknown>>, registry: Registry): Result<SavedRun> {
   const shared = readShared(raw, registry)
   if (!shared.ok) return shared
-  const branches = readBranches(raw.takes, registry, editionIn(raw))
+  const branches = readBranches(raw.takes, registry, shared.value.rules)
   if (!branches.ok) return branches
   const branch = branches.value.findIndex(({ id }) => id === raw.take)
   if (branch < 0) return err('not-a-scenario')
@@ -113,7 +114,7 @@ function readBranch(
   rules?: number,
 ): Result<Branch> {
   if (!isRecord(raw)) return err('not-a-scenario')
-  const scenario = readScenario(raw.scenario, registry, rules)
+  const scenario = readStoredScenario(raw.scenario, registry, rules)
   if (!scenario.ok) return scenario
   let cause: Action | null = null
   if (raw.cause !== null) {

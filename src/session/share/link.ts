@@ -4,17 +4,12 @@
  * detected. Under `#KINDz=` the JSON is deflated first. Links are untrusted input.
  */
 
+import { withFormerPreset, withFormerTimeout } from '../../migrations/comparisons.ts'
 import { mayDifferSince } from '../../migrations/corrections.ts'
+import { FIXED_TIMEOUTS_EDITION, readStoredScenario } from '../../migrations/default-timeouts.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import {
-  isRecord,
-  type Registry,
-  readScenario,
-  type Scenario,
-  withoutDefaults,
-} from '../../sim/core/scenario.ts'
-import { presetsOf } from '../../sim/core/scenario-variation.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
 import type { inflate } from './deflate.ts'
@@ -211,7 +206,7 @@ export const LAST_UNNAMED_EDITION = 4
 
 /** Reads the links that large clusters used to have. A mark is a round at which the user followed an update. */
 function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result<SharedRun> {
-  const read = readScenario(raw.scenario, registry, LAST_UNNAMED_EDITION)
+  const read = readStoredScenario(raw.scenario, registry, LAST_UNNAMED_EDITION)
   if (!read.ok) return read
   const scenario = read.value
   const roundIn = (value: unknown): number => readNode(value, MAX_CROWD_ROUNDS) ?? 0
@@ -230,46 +225,26 @@ function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result
 /** Reads the fields common to links and files. */
 export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   const given = raw as Partial<Record<keyof SharedRun, unknown>>
-  const { tick: wanted = 0, speed, digest, rules } = given
-  const read = readScenario(given.scenario, registry, editionIn(given))
+  const { tick: wanted = 0, speed, digest } = given
+  const rules = editionIn(given) ?? FIXED_TIMEOUTS_EDITION
+  const read = readStoredScenario(given.scenario, registry, rules)
   if (!read.ok) return read
   const scenario = read.value
   const tick = readPosition(wanted, 0)
   const viewState = readViewState(raw, scenario.nodes)
+  const twin = viewState.twin && withFormerPreset(viewState.twin, rules, registry)
   return ok({
     scenario,
     tick,
     speed: readSpeed(speed),
-    viewState: viewState.twin
-      ? { ...viewState, twin: withFormerPreset(viewState.twin, editionIn(given), registry) }
-      : viewState,
+    viewState: twin ? { ...viewState, twin: withFormerTimeout(twin, scenario, rules, registry) } : viewState,
     // The digest is only valid at its original position.
     digest: tick === wanted && isDigest(digest) ? digest : null,
-    ...(typeof rules === 'number' ? { rules } : {}),
+    rules,
   })
 }
 
-/** A comparison names its preset, so an older one also needs the values that the preset had then. */
-export function withFormerPreset(
-  comparison: object,
-  rules: number | undefined,
-  { protocols }: Registry,
-): object {
-  const { changes, ...single } = comparison as Record<string, unknown>
-  const given: unknown[] = Array.isArray(changes) ? changes : [single]
-  const migrated = given.flatMap((change, index) => {
-    const named = isRecord(change) && change.name === 'preset' && change.value
-    const preset = presetsOf(protocols).find(({ name }) => name === named)
-    const former = (rules !== undefined && preset?.former?.(rules)) || {}
-    const later = given.slice(index + 1).map((one) => isRecord(one) && one.name)
-    const missing = Object.entries(former).filter(([name]) => !later.includes(name))
-    return [change, ...missing.map(([name, value]) => ({ name, value }))]
-  })
-  if (migrated.length === given.length) return comparison
-  return Array.isArray(changes) ? { ...comparison, changes: migrated } : { changes: migrated }
-}
-
-/** The rules edition whose defaults a link or file omits; undefined for the current one. */
+/** The rules edition whose defaults a link or file omits; undefined if it neither names nor implies one. */
 export function editionIn({
   digest,
   rules,

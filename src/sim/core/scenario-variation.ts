@@ -5,7 +5,7 @@ import { LOSS, withLoss } from './actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS } from './parameters/cluster-parameters.ts'
 import type { ParameterValue, Params } from './parameters/parameter.ts'
 import type { Declaration, Preset } from './protocol.ts'
-import type { Registry } from './scenario.ts'
+import { isRecord, type Registry } from './scenario.ts'
 
 /** The one setting in which two runs differ. */
 export interface Variation {
@@ -43,6 +43,20 @@ export function withValue(scenario: RawScenario, name: string, value: ParameterV
     default:
       return { ...scenario, params: { ...params, [name]: value } }
   }
+}
+
+/** Changes several settings, in order. */
+export function withValues(scenario: RawScenario, changes: readonly Variation[]): RawScenario {
+  return changes.reduce((changed, { name, value }) => withValue(changed, name, value), scenario)
+}
+
+/** Whether untrusted input is a change of one setting. */
+export function isVariation(raw: unknown): raw is Variation {
+  return (
+    isRecord(raw) &&
+    typeof raw.name === 'string' &&
+    ['number', 'boolean', 'string'].includes(typeof raw.value)
+  )
 }
 
 /** A preset and the protocol that it belongs to. */

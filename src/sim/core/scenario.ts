@@ -7,9 +7,11 @@ import {
   defaultOf,
   type Parameter,
   type ParameterValue,
+  type Params,
   readInteger,
   readParams,
 } from './parameters/parameter.ts'
+import { hasGrowingDefault, withDefaultTimeouts } from './parameters/timeouts.ts'
 import type { Declaration } from './protocol.ts'
 import { RULES_EDITION } from './records/digest.ts'
 import { MAXIMUM_MEMBERS } from './records/event.ts'
@@ -56,8 +58,8 @@ export const SCENARIO_KEYS = [
 ] as const
 
 /**
- * Validates an untrusted scenario and fills in the defaults of the rules edition that it names. If it names none,
- * `rules` applies: the edition of the link or file that holds it.
+ * Validates an untrusted scenario and fills in its defaults. A scenario that may be of an earlier rules edition goes
+ * through `readStoredScenario` in `src/migrations`, which also passes `rules`: the edition of its link or file.
  */
 export function readScenario(raw: unknown, registry: Registry, rules?: number): Result<Scenario> {
   if (!isRecord(raw)) return err('not-a-scenario')
@@ -80,7 +82,14 @@ export function readScenario(raw: unknown, registry: Registry, rules?: number): 
   if (!seed.ok) return seed
   const given = own(raw, 'params', {})
   if (!isRecord(given)) return err('not-a-scenario')
-  const params = readParams(parametersOf(protocol), given, edition.value)
+  const declared = parametersOf(protocol)
+  const valid = readParams(declared, given, edition.value)
+  if (!valid.ok) return valid
+  const params = readParams(
+    declared,
+    withDefaultTimeouts(declared, given as Params, nodes.value),
+    edition.value,
+  )
   if (!params.ok) return params
   const checked = checkParams(params.value, protocol)
   if (!checked.ok) return checked
@@ -156,7 +165,7 @@ export function withAction(scenario: Scenario, action: Action): Scenario {
 
 /**
  * Returns the scenario without default values, for links. It round-trips as long as the defaults of version 1
- * never change, which a test checks.
+ * never change, which a test checks. A timeout is always kept, since its default depends on the other values.
  */
 export function withoutDefaults(scenario: Scenario, registry: Registry): object {
   const protocol = knownProtocol(scenario.protocol, scenario.code, registry)
@@ -164,7 +173,8 @@ export function withoutDefaults(scenario: Scenario, registry: Registry): object 
   const params: Record<string, ParameterValue> = {}
   for (const parameter of parametersOf(protocol)) {
     const value = scenario.params[parameter.name] as ParameterValue
-    if (value !== defaultOf(parameter, scenario.params)) params[parameter.name] = value
+    if (hasGrowingDefault(parameter) || value !== defaultOf(parameter, scenario.params))
+      params[parameter.name] = value
   }
   const { actions, ...rest } = scenario
   const compact = actions.map((action) => actionWithoutDefaults(action, registry.faults))

@@ -17,6 +17,7 @@ import { ABSENT } from '../core/members/belief.ts'
 import { KEYS, TOMBSTONE, WANTED, withCells } from '../core/members/node-table.ts'
 import { TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
 import { choice, number } from '../core/parameters/parameter.ts'
+import { safeTimeoutRounds } from '../core/parameters/timeouts.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import { pickNeighbours } from './parts/partners.ts'
@@ -39,7 +40,14 @@ const WORD_BYTES = 8
 
 const PARAMETERS = [
   choice('exchange', ['push', 'pull', 'push-pull', 'digest'], { default: 'push' }),
-  number('tombstoneMs', { unit: 'ms', default: 10_000, minimum: 0, maximum: 86_400_000 }),
+  // A tombstone that expires before it has reached every node lets the key come back.
+  number('tombstoneMs', {
+    unit: 'ms',
+    default: 10_000,
+    neededRounds: safeTimeoutRounds,
+    minimum: 0,
+    maximum: 86_400_000,
+  }),
   TOPOLOGY,
 ]
 

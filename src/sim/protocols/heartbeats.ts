@@ -25,8 +25,9 @@ import { MEMBER_LIST } from '../core/members/holding.ts'
 import { gossipCandidates } from '../core/network/candidates.ts'
 import { checkTimeoutAssumption } from '../core/network/latency.ts'
 import { type SettingsOf, TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
-import { gossipTimeout, timeoutForSize } from '../core/parameters/main-parameter.ts'
+import { gossipTimeout } from '../core/parameters/main-parameter.ts'
 import { number, onOrOff, type Params, valueIn } from '../core/parameters/parameter.ts'
+import { GOSSIP_T_FAIL, timeoutForSize } from '../core/parameters/timeouts.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
 import {
@@ -43,16 +44,14 @@ import { pickNeighbours, pickPartners } from './parts/partners.ts'
 
 const BYTES_PER_ENTRY = 8
 
-const T_FAIL = number('tFailMs', { unit: 'ms', default: 5000, minimum: 1, maximum: 1_000_000_000 })
-
 const GENERATION = onOrOff('generation', { default: false })
 
 const PARAMETERS = [
   number('fanout', { unit: 'count', default: 1, minimum: 1, maximum: 64 }),
-  T_FAIL,
+  GOSSIP_T_FAIL,
   number('tCleanupMs', {
     unit: 'ms',
-    default: (earlier) => 2 * valueIn(earlier, T_FAIL),
+    default: (earlier) => 2 * valueIn(earlier, GOSSIP_T_FAIL),
     minimum: 1,
     maximum: 2_000_000_000,
   }),

@@ -29,8 +29,9 @@ import { gossipCandidates } from '../core/network/candidates.ts'
 import { checkTimeoutAssumption } from '../core/network/latency.ts'
 import { neighboursOf } from '../core/network/topology.ts'
 import { type SettingsOf, TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
-import { gossipTimeout, timeoutForSize } from '../core/parameters/main-parameter.ts'
+import { gossipTimeout } from '../core/parameters/main-parameter.ts'
 import { choice, number, onOrOff, valueIn } from '../core/parameters/parameter.ts'
+import { GOSSIP_T_FAIL, timeoutForSize } from '../core/parameters/timeouts.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
 import { MAX_FUTURE, maxAcceptedStamp } from './parts/max-skew.ts'
@@ -69,16 +70,15 @@ export const SPREAD = choice('spread', ['gossip', 'broadcast', 'relay'], { defau
 export const EXCHANGE = choice('exchange', ['push', 'pull', 'push-pull'], { default: 'push' })
 export const FANOUT = number('fanout', { unit: 'count', default: 1, minimum: 1, maximum: 64 })
 export const SNAPSHOT = onOrOff('snapshot', { default: false, rare: true })
-const T_FAIL = number('tFailMs', { unit: 'ms', default: 5000, minimum: 1, maximum: 1_000_000_000 })
 
 const PARAMETERS = [
   SPREAD,
   EXCHANGE,
   FANOUT,
-  T_FAIL,
+  GOSSIP_T_FAIL,
   number('tCleanupMs', {
     unit: 'ms',
-    default: (earlier) => 2 * valueIn(earlier, T_FAIL),
+    default: (earlier) => 2 * valueIn(earlier, GOSSIP_T_FAIL),
     minimum: 1,
     maximum: 2_000_000_000,
   }),

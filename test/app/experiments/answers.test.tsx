@@ -112,7 +112,7 @@ test('protocols that spread no routine update are named, and the others keep the
   expect(text).toMatch(
     /^This measure does not apply to rumour[^.]*, SWIM, Redis Cluster, and [^.,]*ring[^.,]*\./i,
   )
-  expect(text).toContain('All nodes know: The mean ranges from 0.25 s (all-to-all')
+  expect(text).toContain('All nodes know (rounds): The mean ranges from 1 (all-to-all')
   expect(text).not.toMatch(/leaves out|unfinished|Not within/)
 })
 

@@ -1,4 +1,5 @@
 /** Plans on their way through the experiment form. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { createElement } from 'react'
@@ -7,6 +8,7 @@ import { inProject } from '../../../scripts/project.mjs'
 import {
   draftCellsOf,
   fixedParameters,
+  ignoredSettings,
   saferTimeoutMs,
   withTimeout,
 } from '../../../src/app/experiments/draft-cluster.ts'
@@ -22,7 +24,6 @@ import {
   clusterNamesOf,
   clusterOf,
   defaultPlanDraft,
-  ignoredSettings,
   type PlanDraft,
   planDraftOf,
   planOfDraft,
@@ -42,6 +43,7 @@ import { parametersOf } from '../../../src/sim/core/parameters/cluster-parameter
 import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
 import { withoutDefaults } from '../../../src/sim/core/scenario.ts'
 import { withValue } from '../../../src/sim/core/scenario-variation.ts'
+import { PAGE_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { LARGE_CLUSTER_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { DECLARATIONS, declarationNamed } from '../../../src/sim/protocols/registry.ts'
 import EDIT_PLAN from '../../experiments/sweep/plans/edit-plan.json'
@@ -328,7 +330,10 @@ test('a list of losses whose commas can be read in two ways is not guessed', () 
 test('the form names the settings that a line for each protocol ignores', () => {
   const scenario = { protocol: 'swim', params: { indirectChecks: 0, roundMs: 500 } }
   const draft = { measure: 'calm', scenario, across: { name: 'loss', values: [1] } }
-  const lines = { ...draft, lines: { name: 'protocol', values: ['swim', 'timestamps'] } }
-  expect([draft, lines].map((one) => ignoredSettings(one, null))).toEqual([[], ['indirectChecks']])
-  expect(measured(lines).cells[0].scenario.params).toMatchObject({ indirectChecks: 3, roundMs: 500 })
+  const ignoredWith = (...values) => {
+    const lines = { ...draft, lines: { name: 'protocol', values } }
+    return ignoredSettings(lines, null, draftCellsOf(lines, null, PAGE_REGISTRY))
+  }
+  expect(ignoredWith('swim', 'timestamps')).toEqual([])
+  expect(ignoredWith('ring', 'timestamps')).toEqual(['indirectChecks'])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { startOver } from '../../../src/app/playground/start-over.ts'
-import { defaultScenario } from '../../../src/session/session.ts'
+import { defaultScenario } from '../../../src/session/default-scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { openPage } from '../../support/page.ts'

@@ -21,7 +21,7 @@ import { proposalFor, suggestionsFor } from '../../../src/model/race/suggestions
 import { formedTickOf } from '../../../src/session/commands/new-cluster.ts'
 import { comparisonOf, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { openComparisonRun } from '../../../src/session/comparison/comparison-run.ts'
-import { defaultScenario } from '../../../src/session/session.ts'
+import { defaultScenario } from '../../../src/session/default-scenario.ts'
 import { followedIn } from '../../../src/session/topic/followed.ts'
 import { ABSENT, isFailed, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'

@@ -99,7 +99,7 @@ function compareProtocols(raw: object, value: string) {
 test.each([
   [{ protocol: 'swim', params: { roundMs: 250 } }, 'timestamps', ['exchange', 'tFailMs']],
   [{ params: { latencyMinTicks: 1, latencyMaxTicks: 1 } }, 'swim', []],
-  [{ protocol: 'peer-sampling' }, 'heartbeats', []],
+  [{ protocol: 'peer-sampling' }, 'heartbeats', ['tFailMs']],
 ])('%j keeps its latency in a comparison with %s', (raw, protocol, own) => {
   expect(compareProtocols(raw, protocol)).toEqual({ named: ['protocol', ...own], latency: null })
 })

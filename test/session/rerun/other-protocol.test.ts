@@ -10,8 +10,8 @@ import {
   comparisonScenario,
   NO_DIFFERENCE,
 } from '../../../src/session/comparison/comparison.ts'
+import { defaultScenario } from '../../../src/session/default-scenario.ts'
 import { paramsForProtocol } from '../../../src/session/rerun/other-protocol.ts'
-import { defaultScenario } from '../../../src/session/session.ts'
 import { LATENCY } from '../../../src/sim/core/parameters/cluster-parameters.ts'
 import { detectsFailures, findProtocol } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'

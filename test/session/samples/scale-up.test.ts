@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scaleUp, timeoutRoundsOf, withTimeoutRounds } from '../../../src/session/samples/scale-up.ts'
-import { safeTimeoutRounds } from '../../../src/sim/core/parameters/main-parameter.ts'
+import { safeTimeoutRounds } from '../../../src/sim/core/parameters/timeouts.ts'
 import { createLargeClusterEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'

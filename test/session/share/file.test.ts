@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { rootBranch } from '../../../src/session/branches.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../../src/session/share/file.ts'
+import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { CASES, slowTest } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -24,6 +25,7 @@ describe('a saved file', () => {
             followed: { member: scenario.nodes - 1, stamp: 500 },
           },
           digest: null,
+          rules: RULES_EDITION,
           branches,
           branch: 1,
         }

@@ -159,6 +159,7 @@ test('omitting defaults keeps the targets of actions', () => {
   const given = { version: 1, protocol: 'timestamps', nodes: 12, seed: 7, params: { fanout: 2 } }
   expect(withoutDefaults(scenarioOf({ ...given, actions: [freeze] }), LOCAL_REGISTRY)).toEqual({
     ...given,
+    params: { fanout: 2, tFailMs: 5000 },
     actions: [freeze],
   })
   expect(Object.keys(withoutDefaults(scenarioOf(given), LOCAL_REGISTRY))).not.toContain('actions')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
-import { defaultScenario } from '../../../src/session/session.ts'
+import { defaultScenario } from '../../../src/session/default-scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { wholePicture } from '../../../src/views/graph/scene.ts'
 import { createStage } from '../../../src/views/graph/stage.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { readCluster } from '../../../src/model/read.ts'
-import { defaultScenario } from '../../../src/session/session.ts'
+import { defaultScenario } from '../../../src/session/default-scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'

@@ -1,5 +1,7 @@
 /** Stores the student's answers to lessons and playlists, so that a resumed one has them. */
+
 import type { Answer, AnswerForm, Figure, Figures, FigureUnit, Lesson } from '../../../lessons/lesson.ts'
+import { lessonIdentity } from '../../../migrations/lesson-identity.ts'
 import { inflate } from '../../../session/share/deflate.ts'
 import { readLink } from '../../../session/share/link.ts'
 import { readJson, type StorageArea, save } from '../../../session/storage/storage.ts'
@@ -47,21 +49,13 @@ export interface Answered {
   readonly savedAt: number
 }
 
-/** The last rules edition that changes the name under which answers are stored. */
-const LAST_EDITION_IN_NAME = 7
-
 /**
  * Returns the name that a lesson's answers are stored under. All custom lessons have the same name, so each is
- * known by what its link holds. The link of a file or a playlist has the current rules edition, so later editions
- * are left out: a new one would otherwise orphan the answers.
+ * known by what its link holds.
  */
 export function answersName(lesson: string, fragment: string): string {
   const link = readLink(fragment, inflate)
-  if (!link.ok) return lesson
-  const { rules } = link.value
-  const isLater = typeof rules === 'number' && rules > LAST_EDITION_IN_NAME
-  const content = isLater ? { ...link.value, rules: LAST_EDITION_IN_NAME } : link.value
-  return `${lesson}-${digestOfText(JSON.stringify(content))}`
+  return link.ok ? `${lesson}-${digestOfText(JSON.stringify(lessonIdentity(link.value)))}` : lesson
 }
 
 /** Returns null if the student has seen no result, or if what is stored makes no sense. */

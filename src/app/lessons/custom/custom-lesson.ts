@@ -17,6 +17,7 @@ import {
 } from '../../../lessons/lesson.ts'
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
+import { withFormerTimeout } from '../../../migrations/comparisons.ts'
 import { mayDifferSince } from '../../../migrations/corrections.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
 import { type Inflate, LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
@@ -48,7 +49,12 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
   return attempt(() => {
     const root = rootField(raw, true)
     const { lesson, scenarios } = readWrittenLesson(root, registry, VIEW_NAMES, rules)
-    const stops = lesson.questions.map((stop, index) => ({ stop, scenario: scenarios[index] as Scenario }))
+    const stops = lesson.questions.map((stop, index) => {
+      const scenario = scenarios[index] as Scenario
+      const twin =
+        stop.display?.twin && withFormerTimeout(stop.display.twin, scenario, lesson.rules, registry)
+      return { stop: twin ? { ...stop, display: { ...stop.display, twin } } : stop, scenario }
+    })
     const questions = stops.map(({ stop, scenario }) => toQuestion(stop, scenario))
     const written = stops.map(({ stop, scenario }) => ({
       ...stop,

@@ -4,15 +4,12 @@ import { ORIGINAL_ENTRY, ORIGINAL_SYSTEM, withLinkedChanges } from '../../../ses
 import { menuScenarioOf, ownScenario } from '../../../session/rerun/other-protocol.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
-import { type RawScenario, withValue } from '../../../sim/core/scenario-variation.ts'
+import { type RawScenario, withValue, withValues } from '../../../sim/core/scenario-variation.ts'
 
 /** Sets a parameter. Those that are at their defaults go on following the others. The result is not validated. */
 export function withSetting(base: Scenario, name: string, value: number, registry: Registry): RawScenario {
   const own = withoutDefaults(base, registry) as RawScenario & { readonly params: Params }
-  const changed = withLinkedChanges({ name, value }, base).reduce<RawScenario>(
-    (raw, change) => withValue(raw, change.name, change.value),
-    own,
-  )
+  const changed = withValues(own, withLinkedChanges({ name, value }, base))
   // A T_cleanup that the user has set stays, but may not be shorter than T_fail.
   const isOvertaken = name === 'tFailMs' && Number(own.params.tCleanupMs) < value
   return isOvertaken ? withValue(changed, 'tCleanupMs', value) : changed

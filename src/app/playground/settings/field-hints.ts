@@ -3,13 +3,13 @@
 import type { Messages } from '../../../locales/index.ts'
 import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../../sim/core/members/false-positive.ts'
 import { parametersOf, ROUND_MS, topologyNameOf } from '../../../sim/core/parameters/cluster-parameters.ts'
-import { safeTimeoutRounds } from '../../../sim/core/parameters/main-parameter.ts'
 import {
   type Parameter,
   type Params,
   satisfiesParameters,
   valueIn,
 } from '../../../sim/core/parameters/parameter.ts'
+import { safeTimeoutRounds } from '../../../sim/core/parameters/timeouts.ts'
 import { declarationNamed } from '../../../sim/protocols/registry.ts'
 import { retransmitLimit, suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from '../../../sim/protocols/swim/settings.ts'

@@ -6,6 +6,7 @@ import { isSteady, LOSS, steadyLoss, withLoss } from '../../../sim/core/actions/
 import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../../sim/core/parameters/cluster-parameters.ts'
 import {
   defaultOf,
+  fillDefaults,
   type NumberParameter,
   number,
   type Parameter,
@@ -15,6 +16,7 @@ import {
   satisfiesParameters,
   valueIn,
 } from '../../../sim/core/parameters/parameter.ts'
+import { hasGrowingDefault, withDefaultTimeouts } from '../../../sim/core/parameters/timeouts.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import {
@@ -45,7 +47,7 @@ export interface SettingsDraft {
   readonly seed: string
   /** Constant message loss, in percent. */
   readonly loss: string
-  /** The values that differ from the defaults. The rest keep following the values they are derived from. */
+  /** The timeout, and the values that differ from the defaults. The rest keep following the values they are derived from. */
   readonly own: Readonly<Record<string, DraftValue>>
 }
 
@@ -74,7 +76,8 @@ export function settingsDraftOf(scenario: Scenario): SettingsDraft {
   const own: Record<string, DraftValue> = {}
   for (const parameter of draftParameters(scenario)) {
     const value = params[parameter.name]
-    if (value === undefined || value === defaultOf(parameter, params)) continue
+    const isDefault = !hasGrowingDefault(parameter) && value === defaultOf(parameter, params)
+    if (value === undefined || isDefault) continue
     own[parameter.name] = typeof value === 'number' ? String(value) : value
   }
   const loss = String(steadyLoss(scenario))
@@ -101,13 +104,20 @@ export function toDraftValues(params: Params): SettingsDraft['own'] {
 
 /** Returns the effective values: the typed ones, and defaults for the rest. */
 export function draftParams(draft: SettingsDraft): Params {
-  const values: Record<string, ParameterValue> = {}
+  const declared = draftParameters(draft)
+  return fillDefaults(
+    declared,
+    withDefaultTimeouts(declared, typedParams(draft), parseDraftNumber(draft.nodes)),
+  )
+}
+
+function typedParams(draft: SettingsDraft): Params {
+  const params: Record<string, ParameterValue> = {}
   for (const parameter of draftParameters(draft)) {
     const typed = draft.own[parameter.name]
-    values[parameter.name] =
-      typed === undefined ? defaultOf(parameter, values) : parseDraftValue(parameter, typed)
+    if (typed !== undefined) params[parameter.name] = parseDraftValue(parameter, typed)
   }
-  return values
+  return params
 }
 
 /**
@@ -167,11 +177,6 @@ export function adaptActions(draft: SettingsDraft, scenario: Scenario): CarriedA
 
 /** Builds the scenario to load, keeping the scheduled actions that still apply. */
 export function draftToScenario(draft: SettingsDraft, scenario: Scenario): unknown {
-  const params: Record<string, unknown> = {}
-  for (const parameter of draftParameters(draft)) {
-    const typed = draft.own[parameter.name]
-    if (typed !== undefined) params[parameter.name] = parseDraftValue(parameter, typed)
-  }
   const { retained } = adaptActions(draft, scenario)
   const loss = parseDraftValue(LOSS, draft.loss)
   return {
@@ -179,7 +184,7 @@ export function draftToScenario(draft: SettingsDraft, scenario: Scenario): unkno
     protocol: draft.protocol,
     nodes: parseDraftNumber(draft.nodes),
     seed: parseDraftValue(SEED, draft.seed),
-    params,
+    params: typedParams(draft),
     actions: withLoss(retained, loss),
     ...(draft.code && { code: draft.code }),
   }

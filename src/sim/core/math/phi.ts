@@ -94,13 +94,21 @@ export const PHI_BOUNDS = [
     maximum: 1_000_000,
     applies: (earlier) => !isPekko(earlier),
   }),
-  // Pekko: the minimum standard deviation, and the acceptable pause that is added to the mean.
+  // Pekko: the minimum standard deviation.
   number('minSdMs', { unit: 'ms', default: 100, minimum: 1, maximum: 1_000_000, applies: isPekko }),
-  number('pauseMs', { unit: 'ms', default: 3000, minimum: 0, maximum: 1_000_000, applies: isPekko }),
 ]
 
+/** Pekko: the acceptable pause that is added to the mean. */
+export const PAUSE = number('pauseMs', {
+  unit: 'ms',
+  default: 3000,
+  minimum: 0,
+  maximum: 1_000_000,
+  applies: isPekko,
+})
+
 /** All that φ depends on besides the intervals. */
-export const PHI_PARAMETERS = [FORM, ...PHI_BOUNDS]
+export const PHI_PARAMETERS = [FORM, ...PHI_BOUNDS, PAUSE]
 export type PhiRules = ParameterValues<typeof PHI_PARAMETERS>
 
 function isPekko(earlier: Params): boolean {

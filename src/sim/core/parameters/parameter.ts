@@ -37,6 +37,11 @@ export interface NumberParameter<Name extends string = string> extends Declared<
   readonly maximum: number
   /** How many decimals it may have. Without this, it is an integer. */
   readonly decimals?: number
+  /**
+   * Set for a timeout in ms whose default grows with the scenario; see `timeouts.ts`. Returns the rounds that the
+   * cluster needs, or null if it models a real system, which keeps its own default.
+   */
+  neededRounds?(cluster: { readonly nodes: number; readonly params: Params }): number | null
 }
 
 export interface ChoiceParameter<Name extends string = string, Choice extends string = string>
@@ -122,6 +127,16 @@ export function readParams<Parameters extends readonly Parameter[]>(
   // A copied object is several times faster to read than one built key by key. The cast is safe because the
   // loop validated every declared name.
   return ok({ ...params } as ParameterValues<Parameters>)
+}
+
+/** Fills in the defaults as `readParams` does, but validates nothing. For values that are still being typed. */
+export function fillDefaults(declared: readonly Parameter[], given: Params, rules = RULES_EDITION): Params {
+  const params: Record<string, ParameterValue> = {}
+  for (const parameter of declared)
+    params[parameter.name] = Object.hasOwn(given, parameter.name)
+      ? (given[parameter.name] as ParameterValue)
+      : (parameter.former?.(rules, params) ?? defaultOf(parameter, params))
+  return params
 }
 
 /** Returns the typed value of a parameter, which must be among the validated `params`. */

@@ -158,9 +158,18 @@ export function singleCounterList(member: number, { stamps }: Pick<Counters, 'st
   return list
 }
 
+/** At any size, a heartbeat is sent in every round and arrives within one. */
+const DIRECT_ROUNDS = 2
+
 /** Parameters of the baseline protocols. T_fail is short because heartbeats are never relayed. */
 export const BASELINE_PARAMETERS = [
-  number('tFailMs', { unit: 'ms', default: 1000, minimum: 1, maximum: 1_000_000_000 }),
+  number('tFailMs', {
+    unit: 'ms',
+    default: 1000,
+    neededRounds: () => DIRECT_ROUNDS,
+    minimum: 1,
+    maximum: 1_000_000_000,
+  }),
   MAX_FUTURE,
 ]
 

@@ -3,10 +3,11 @@
  * member index; times are monotonic ms.
  */
 
-import { FORM, PHI_BOUNDS } from '../../core/math/phi.ts'
+import { FORM, PAUSE, PHI_BOUNDS } from '../../core/math/phi.ts'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/members/belief.ts'
 import type { SettingsOf } from '../../core/parameters/cluster-parameters.ts'
 import { before, choice, number, onOrOff, type Params, valueIn } from '../../core/parameters/parameter.ts'
+import { safeTimeoutRounds } from '../../core/parameters/timeouts.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { MAX_FUTURE } from '../parts/max-skew.ts'
 import { type Arrivals, emptyArrivals, type LocalPause, meanMs, sdMs } from './arrivals.ts'
@@ -97,6 +98,7 @@ export const PHI_SETTINGS = [
   choice('exchange', ['push', 'push-pull'], { default: 'push-pull' }),
   number('fanout', { unit: 'count', default: 1, minimum: 1, maximum: 64 }),
   ...PHI_BOUNDS,
+  { ...PAUSE, neededRounds: pauseRounds },
   {
     ...MAX_FUTURE,
     default: (earlier: Params) => (valueIn(earlier, FORM) === 'cassandra' ? YEAR_MS : 0),
@@ -150,6 +152,11 @@ type PhiSettings = SettingsOf<typeof PHI_SETTINGS>
 /** Whether the settings select Pekko's cluster protocol, and not only its formula. */
 export function isPekkoCluster(params: Params): boolean {
   return isDirectPekko(params) && params.monitors !== 0
+}
+
+/** Gossip has more long gaps than a normal distribution expects, so the pause must cover them as a timeout would. */
+function pauseRounds(cluster: { readonly nodes: number; readonly params: Params }): number | null {
+  return isGossiper(cluster.params) || isPekkoCluster(cluster.params) ? null : safeTimeoutRounds(cluster)
 }
 
 /** Whether gossip is the three-message exchange of phi/gossiper.ts. */

@@ -4,7 +4,7 @@ import { initialScenarioOf, withSetting } from '../../../../src/app/playground/c
 import { repeatFaults } from '../../../../src/app/playground/controls/repeat-offer.tsx'
 import { en } from '../../../../src/locales/en.ts'
 import { tradeOffOf } from '../../../../src/model/trade-off.ts'
-import { defaultScenario } from '../../../../src/session/session.ts'
+import { defaultScenario } from '../../../../src/session/default-scenario.ts'
 import { detectsFailures } from '../../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lossAt, lossAtCursor, lossEdits } from '../../../../src/app/playground/controls/loss.ts'
 import { draftToScenario, settingsDraftOf } from '../../../../src/app/playground/settings/settings-draft.ts'
-import { defaultScenario } from '../../../../src/session/session.ts'
+import { defaultScenario } from '../../../../src/session/default-scenario.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { isConverged } from '../../../../src/sim/trace/queries/detection.ts'
 import { falsePositivesAt } from '../../../../src/sim/trace/queries/verdicts.ts'

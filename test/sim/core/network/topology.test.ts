@@ -4,7 +4,7 @@ import { createUntracedEngine } from '../../../../src/experiments/cluster.ts'
 import { withTimeoutRounds } from '../../../../src/session/samples/scale-up.ts'
 import { neighboursOf, topologyOf } from '../../../../src/sim/core/network/topology.ts'
 import { TOPOLOGY } from '../../../../src/sim/core/parameters/cluster-parameters.ts'
-import { safeTimeoutRounds } from '../../../../src/sim/core/parameters/main-parameter.ts'
+import { safeTimeoutRounds } from '../../../../src/sim/core/parameters/timeouts.ts'
 import { type RumourState, SUSCEPTIBLE } from '../../../../src/sim/protocols/rumour.ts'
 import { clusterEventsOf } from '../../../../src/sim/trace/queries/event-log.ts'
 import { slowTest, TIMEOUT_MS } from '../../../support/cases.ts'
@@ -62,7 +62,7 @@ test.each(SPARSE)('compact timestamps match plain timestamps in the topology %s'
 
 test('a node that dies in a line splits it', () => {
   const actions = [{ at: 200, kind: 'kill', node: 2 }]
-  const scenario = scenarioOf({ nodes: 5, params: { topology: 'line', fanout: 2 }, actions })
+  const scenario = scenarioOf({ nodes: 5, params: { topology: 'line', fanout: 2, tFailMs: 5000 }, actions })
   const alarms = clusterEventsOf(traceOf(scenario, play(scenario, 50))).flatMap((item) =>
     item.kind === 'false-alarm' ? [`${item.observer}${item.node}`] : [],
   )
