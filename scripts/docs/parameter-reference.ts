@@ -1,4 +1,5 @@
 /** Generates docs/parameters.md from the declarations and hints that the settings and the JSON Schema also use. */
+
 import { enProtocolNames } from '../../src/locales/en/protocol-names.ts'
 import { enParameters } from '../../src/locales/en/settings.ts'
 import { parameterHint } from '../../src/locales/label.ts'
@@ -10,8 +11,19 @@ import {
   type Params,
   readParams,
 } from '../../src/sim/core/parameters/parameter.ts'
+import { hasGrowingDefault } from '../../src/sim/core/parameters/timeouts.ts'
 import type { Declaration } from '../../src/sim/core/protocol.ts'
+import { MAXIMUM_MEMBERS } from '../../src/sim/core/records/event.ts'
+import { readScenario } from '../../src/sim/core/scenario.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
+
+const TIMEOUT_EXAMPLES: readonly object[] = [
+  { nodes: 32 },
+  { nodes: 1024 },
+  { nodes: 24, params: { roundMs: 1000 } },
+  { nodes: 24, params: { topology: 'ring' } },
+  { protocol: 'central', params: { roundMs: 1000 } },
+]
 
 const INTRODUCTION = `# Parameters
 
@@ -32,6 +44,28 @@ All numbers are integers. The tables use three short forms:
 
 A [preset](protocols.md#presets) or an older [rules edition](upgrading.md#rules-editions) can have different defaults.
 
+## Default timeouts
+
+If you leave a timeout out, you get one that suits your scenario. With up to 32 nodes, a round of at most 250 ms and the \`full\` topology, that
+is the value in the tables below. Otherwise it is the longest of:
+
+- that value;
+- as many rounds as that value lasts at 250 ms a round;
+- the rounds that gossip needs for your size, \`exchange\` and \`topology\`. The playground's menu uses the same estimate.
+
+| Scenario | Default |
+| --- | --- |
+${TIMEOUT_EXAMPLES.map(timeoutRowOf).join('\n')}
+
+The value is fixed when the scenario is read, so adding a node never changes it. Links and saved files record it. \`run\` reports it under
+\`params\`, and a plan's JSON table under \`timeouts\`.
+
+- SWIM's timeout is already counted in rounds, and grows with the cluster.
+- Models of real systems keep the system's defaults: memberlist, Serf, Pekko's cluster, Cassandra, chitchat and Redis. If you lengthen their round,
+  lengthen their timeouts too.
+- T_fail never grows beyond a \`tCleanupMs\` that you set.
+- The default allows for neither message loss nor a latency of more than a round. [Choose a timeout](timeouts.md) for those.
+
 ## Shared parameters
 
 Every protocol has these parameters. A protocol's own table repeats one of them only if its default or range is different there.`
@@ -44,6 +78,13 @@ export function parameterReference(): string {
     return `## \`${protocol.name}\`: ${enProtocolNames[protocol.name]}\n\n${tableOf(rows)}`
   }
   return `${[INTRODUCTION, tableOf(sharedRows), ...DECLARATIONS.map(sectionOf)].join('\n\n')}\n`
+}
+
+function timeoutRowOf(example: object): string {
+  const read = readScenario(example, { protocols: DECLARATIONS, faults: [], maximumNodes: MAXIMUM_MEMBERS })
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
+  const json = JSON.stringify(example, null, 1).replace(/\s+/g, ' ')
+  return `| \`${json}\` | \`tFailMs\` = ${describeValue(Number(read.value.params.tFailMs))} |`
 }
 
 function tableOf(rows: readonly string[]): string {
@@ -140,6 +181,7 @@ function describeDefault(
         defaultOf(parameter, { ...params, [other.name]: other.maximum }) !== defaultOf(parameter, params),
     )
   const sources = declared.filter(follows).map(({ name }) => `follows \`${name}\``)
+  if (hasGrowingDefault(parameter)) sources.push('[or longer](#default-timeouts)')
   return [describeValue(usual as ParameterValue), ...exceptions, ...sources].join('; ')
 }
 
