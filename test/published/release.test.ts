@@ -153,9 +153,11 @@ describe('commands', () => {
     async ({ line, code, report }) => {
       rmSync(join(folder, 'results.jsonl'), { force: true })
       if (line.startsWith('merge')) writeFileSync(join(folder, 'results.jsonl'), release.results)
+      // The manual's upgrade step: a loss is no longer written as a fraction.
+      const upgraded = line.replace('--loss 0.1', '--loss 10%')
       // The default was corrected in edition 5; with the old one the results are the same.
       const result = await run(
-        line.includes('dialect=memberlist') ? `${line} --param probeTimeoutMs=400` : line,
+        line.includes('dialect=memberlist') ? `${upgraded} --param probeTimeoutMs=400` : upgraded,
       )
       expect(result.code, result.stderr).toBe(code)
       // Merged results keep the edition under which they were measured.

@@ -70,7 +70,7 @@ export function adviseCommand(context: Context): Command {
     )
     .addOption(condition('nodes', 'cluster size'))
     .addOption(
-      lossOption(context, { default: DEFAULT_QUESTION.loss, maximum: CONDITION_RANGES.loss.maximum }),
+      lossOption({ default: DEFAULT_QUESTION.loss, maximum: CONDITION_RANGES.loss.maximum }),
     )
     .addOption(condition('latencyMs', 'one-way latency'))
     .addOption(condition('regionMs', 'latency between two regions (0: one region)'))

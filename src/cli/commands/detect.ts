@@ -46,7 +46,7 @@ export function detectCommand(context: Context): Command {
         { default: 200, maximum: 1_000_000 },
       ),
     )
-    .addOption(lossOption(context))
+    .addOption(lossOption())
     .option(
       '--param <name=value>',
       'a parameter of the protocol; repeatable',

@@ -22,7 +22,7 @@ export function mistakeCommand(context: Context): Command {
     .addOption(
       countOption('failed', 'nodes that have failed', { default: 0, minimum: 0, maximum: maximum - 2 }),
     )
-    .addOption(lossOption(context, { maximum: 99 }))
+    .addOption(lossOption({ maximum: 99 }))
     .addOption(tfailOption(20))
     .addHelpText('after', examples('mistake --nodes 50 --loss 5'))
     .action(({ nodes, failed, loss, tfailRounds }: Options) => {

@@ -18,7 +18,7 @@ export function staleCommand(context: Context): Command {
     .addOption(tfailOption(5))
     .addOption(countOption('rounds', 'rounds to measure', { default: 2000, maximum: 1_000_000 }))
     .addOption(seedOption())
-    .addOption(lossOption(context))
+    .addOption(lossOption())
     .addHelpText('after', examples('stale --nodes 16 --tfail-rounds 5'))
     .action(async ({ nodes, tfailRounds, rounds, seed, loss }: Options) => {
       const result = await withProgress(context, (onProgress) =>
