@@ -219,7 +219,7 @@ export interface DeathWatch {
 export function createDeathWatch(first: Frame): DeathWatch {
   const state: EventLogState = { items: [], tally: tallyOf(first, []) }
   const open = new Map<number, Death>()
-  let deaths: Death[] = []
+  const deaths: Death[] = []
   let falseAlarms = 0
 
   const record = (item: ClusterEvent): void => {
@@ -236,14 +236,12 @@ export function createDeathWatch(first: Frame): DeathWatch {
       death.restartTick = item.tick
       open.delete(item.node)
       // A process restarted within the same tick was never down.
-      if (death.tick === item.tick) deaths = deaths.filter((other) => other !== death)
+      if (death.tick === item.tick) deaths.splice(deaths.lastIndexOf(death), 1)
     } else if ('stages' in item) recordStages(death, item)
   }
 
   return {
-    get deaths() {
-      return deaths
-    },
+    deaths,
     get falseAlarms() {
       return falseAlarms
     },

@@ -1,6 +1,6 @@
 /** One node's part of the schedule. */
 
-import { createNetwork, type Network } from '../network/network.ts'
+import type { Network } from '../network/network.ts'
 import type { MonotonicClock, NodeClock } from '../time/node-clock.ts'
 import type { ChosenCall } from './chosen-calls.ts'
 import type { FaultSchedule, Slowdown } from './schedule.ts'
@@ -21,16 +21,15 @@ export interface NodeSchedule {
 
 /** Returns the node's part of the schedule. */
 export function nodeScheduleOf(schedule: FaultSchedule, node: number): NodeSchedule {
-  const { scenario, activeFaults, absent } = schedule
   return {
     clock: schedule.clockOf(node),
     monotonic: schedule.monotonicOf(node),
     slowdown: schedule.slowdownOf(node),
-    network: createNetwork(scenario, activeFaults),
+    network: schedule.network,
     calls: schedule.calls.filter((call) => call.node === node),
     onlyCalls: schedule.calls.filter(({ action }) => action.only),
     seeds: seedsOf(schedule, node),
-    absent,
+    absent: schedule.absent,
   }
 }
 

@@ -5,6 +5,7 @@
 
 import { inMemberSet } from '../members/member-set.ts'
 import { type LatencyBounds, latencyBounds } from '../network/latency.ts'
+import { createNetwork, type Network } from '../network/network.ts'
 import type { Scenario } from '../scenario.ts'
 import type { TimeBase } from '../time/clock.ts'
 import {
@@ -28,6 +29,7 @@ export interface FaultSchedule {
   readonly calls: readonly ChosenCall[]
   /** The nodes that are absent at the start. */
   readonly absent: ReadonlySet<number>
+  readonly network: Network
   /** Latency bounds, not counting actions on single messages. */
   readonly latency: LatencyBounds
   /** The most rounds that a message can be in flight. A slower one is not drawn to its end. */
@@ -77,7 +79,9 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): FaultSche
     monotonics[slot] ??= createMonotonicClock(activeFaults, node, timeBase)
     return monotonics[slot]
   }
-  const slowdownOf = (node: number): Slowdown | null => createSlowdown(activeFaults, node)
+  // Every restart asks for its node's slowdown, so it must not search all the other faults.
+  const slowdowns = activeFaults.filter(({ fault }) => fault.category === 'slowdown')
+  const slowdownOf = (node: number): Slowdown | null => createSlowdown(slowdowns, node)
   return {
     scenario,
     faults,
@@ -85,6 +89,7 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): FaultSche
     activeFaults,
     calls: chosenCallsOf(scenario, actions),
     absent,
+    network: createNetwork(scenario, activeFaults),
     latency,
     flightRounds: Math.min(
       MAX_FLIGHT_ROUNDS,

@@ -48,14 +48,34 @@ interface ActiveIn<Category extends LinkCategory> {
 /** A stream retransmits lost data, and gives up after this many attempts. */
 const MAX_TRIES = 6
 
+/** A message is checked only against the faults that overlap its span of this many ticks. */
+const SPAN_TICKS = 1024
+
 /** Creates the network that all nodes of a scenario share. */
 export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveFault[]): Network {
+  const spans = new Map<number, Network>()
+  const spanAt = (tick: number): Network => {
+    const start = tick - (tick % SPAN_TICKS)
+    const known = spans.get(start)
+    if (known) return known
+    const overlapping = activeFaults.filter(({ from, until }) => from < start + SPAN_TICKS && until > start)
+    const network = networkUnder(scenario, overlapping)
+    spans.set(start, network)
+    return network
+  }
+  return {
+    judge: (from, to, seq, kind, sentTick, transport, isReply) =>
+      spanAt(sentTick).judge(from, to, seq, kind, sentTick, transport, isReply),
+  }
+}
+
+function networkUnder(scenario: Scenario, activeFaults: readonly ActiveFault[]): Network {
   const { seed } = scenario
   const omissions = activeIn(activeFaults, 'omission')
   const delays = activeIn(activeFaults, 'delay')
   const copies = activeIn(activeFaults, 'duplication')
   const corruptions = activeIn(activeFaults, 'corruption')
-  // Fast path for scenarios without link faults.
+  // Fast path for spans without link faults.
   if (omissions.length + delays.length + copies.length + corruptions.length === 0)
     return {
       judge: (from, to, seq, _kind, sentTick, transport) => ({

@@ -90,7 +90,9 @@ export function isOpenAt({ start, end }: Interval, offset: EventOffset): boolean
 
 /** Returns the outage that a node was in at an offset, if any. */
 function outageOf(record: FailureRecord, node: number, offset: EventOffset): RecordedOutage | undefined {
-  return record.outages[node]?.findLast((outage) => isOpenAt(outage, offset))
+  // Outages do not overlap, so the search can stop at the latest one that had begun.
+  const latest = record.outages[node]?.findLast(({ start }) => isOffsetBefore(start, offset))
+  return latest && isOpenAt(latest, offset) ? latest : undefined
 }
 
 /**
@@ -188,7 +190,7 @@ export function startFailureRecord(nodes: number, absent: Iterable<number>) {
     listenerFor: (round: number) => createListener(record, falsePositives, round),
     /** Returns the ticks of the first verdict on a node that crashed in a tick and, once all hold one, of the last. */
     detectionOf(node: number, tick: number): { firstDetected: number | null; allDetected: number | null } {
-      const outage = outages[node]?.findLast(({ kind, start }) => kind === 'crash' && start.tick === tick)
+      const outage = crashAt(outages[node] ?? [], tick)
       const ticks = (outage?.givenUp ?? [])
         .filter(({ end }) => end === null)
         .map(({ sinceTick }) => sinceTick)
@@ -198,6 +200,19 @@ export function startFailureRecord(nodes: number, absent: Iterable<number>) {
       }
     },
   }
+}
+
+/** Returns the last crash that began in a tick. A report asks for each of thousands, so this is a binary search. */
+function crashAt(outages: readonly RecordedOutage[], tick: number): RecordedOutage | undefined {
+  let [low, high] = [0, outages.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((outages[middle] as RecordedOutage).start.tick <= tick) low = middle + 1
+    else high = middle
+  }
+  for (let at = low - 1; outages[at]?.start.tick === tick; at--)
+    if (outages[at]?.kind === 'crash') return outages[at]
+  return undefined
 }
 
 function createListener(record: FailureRecord, totals: FalsePositives, round: number): FailureListener {
@@ -210,7 +225,7 @@ function createListener(record: FailureRecord, totals: FalsePositives, round: nu
       frozen[node] = 0
       beliefs.fill(UNKNOWN, node * nodes, (node + 1) * nodes)
       for (let member = 0; member < nodes; member++) endOutOfDate(record, node, member, now)
-      for (const verdict of record.outOfDate[node] ?? []) verdict.end ??= now
+      for (const verdict of recentOutOfDate(record, node)) verdict.end ??= now
       beginOutage(record, newOutage(node, kindOfExit(reason), now))
     },
     froze(tick, node, at) {
@@ -294,6 +309,14 @@ function beginOutOfDate(record: FailureRecord, observer: number, member: number,
 }
 
 function endOutOfDate(record: FailureRecord, observer: number, member: number, now: EventTime): void {
-  const verdict = record.outOfDate[member]?.findLast((one) => one.observer === observer)
+  const verdict = recentOutOfDate(record, member).findLast((one) => one.observer === observer)
   if (verdict) verdict.end ??= now
+}
+
+/** Returns the out-of-date verdicts on a member since it last went down, which ended all the earlier ones. */
+function recentOutOfDate({ outages, outOfDate }: FailureRecord, member: number): BeliefInterval[] {
+  const verdicts = outOfDate[member] ?? []
+  if (verdicts.length === 0) return verdicts
+  const down = outages[member]?.findLast(({ kind }) => kind !== 'pause')?.start ?? BEFORE_RECORD
+  return verdicts.slice(verdicts.findLastIndex(({ start }) => isOffsetBefore(start, down)) + 1)
 }
