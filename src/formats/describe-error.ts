@@ -2,9 +2,10 @@
  * Validation errors as sentences for the command and the library. Unlike the page, they name fields by their
  * JSON keys.
  */
-import { enAdvice, enFileErrors } from '../locales/en/file-errors.ts'
+import { enAdvice, enFileErrors, enShortCleanup } from '../locales/en/file-errors.ts'
 import { enFindings } from '../locales/en/findings.ts'
 import { createFormat } from '../locales/format.ts'
+import { isCleanupTooShort } from '../locales/label.ts'
 import { showControls } from '../sim/core/input/control-characters.ts'
 import { stepsOf } from '../sim/core/input/input-path.ts'
 import type { FileKind, InputError, InputErrorCode } from '../sim/core/result.ts'
@@ -90,7 +91,9 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
 /** Returns the place, the cause and any advice as one line. */
 export function describeError({ code, values }: InputError): string {
   const { line, column, path = '', name = '' } = values
-  const sentence = SENTENCES[code]?.(values) ?? `The input is not valid (${code}).`
+  const sentence = isCleanupTooShort(values)
+    ? enShortCleanup('tCleanupMs', 'tFailMs')
+    : (SENTENCES[code]?.(values) ?? `The input is not valid (${code}).`)
   const where = stepsOf(String(path))
     .map((step) => (typeof step === 'string' ? step : `${step.noun} ${step.number}`))
     .join(', ')

@@ -94,3 +94,11 @@ export function wrapErrorMessages(
   ])
   return Object.fromEntries(wrapped)
 }
+
+/**
+ * Whether an error is about a T_cleanup of zero, or one below T_fail. Both come from counting it from the end of
+ * T_fail, as many courses do, so a range would not help.
+ */
+export function isCleanupTooShort({ name, high, value, minimum }: InputError['values']): boolean {
+  return high === 'tCleanupMs' || (name === 'tCleanupMs' && Number(value) < Number(minimum))
+}

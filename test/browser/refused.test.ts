@@ -33,7 +33,7 @@ const scenarios = [
   {
     what: 'times in the wrong order',
     given: { params: { tFailMs: 5000, tCleanupMs: 1000 } },
-    says: 'must not be less than',
+    says: 'set it equal to T_fail',
   },
   {
     what: 'an action nobody knows',

@@ -18,6 +18,7 @@ import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberListField } from '../../views/fields/number-field.tsx'
 import { inShownUnit } from '../../views/fields/shown-units.ts'
+import { typedRangeOf } from '../playground/settings/parameter-field.tsx'
 import { SEED, timeBaseIn } from '../playground/settings/settings-draft.ts'
 import { axisLabel } from './axis-labels.ts'
 import { ClusterFields } from './cluster-fields.tsx'
@@ -202,7 +203,9 @@ function Values({ context, axis, change }: ValuesProps) {
   if (choices === null) {
     const parameter = parameterNamed(context, name)
     const spec =
-      parameter?.kind === 'number' ? { ...parameter, timeBase: timeBaseIn(cell?.params ?? {}) } : {}
+      parameter?.kind === 'number'
+        ? { ...typedRangeOf(parameter), timeBase: timeBaseIn(cell?.params ?? {}) }
+        : {}
     return (
       <Labelled label={measureIn(t).values}>
         {(id) => (

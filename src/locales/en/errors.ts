@@ -1,9 +1,9 @@
 /** Errors in scenarios, links, files and API calls, each with its remedy, in English. */
 import type { InputError } from '../../sim/core/result.ts'
 import type { Format } from '../format.ts'
-import { parameterLabel, wrapErrorMessages } from '../label.ts'
+import { isCleanupTooShort, parameterLabel, wrapErrorMessages } from '../label.ts'
 import type { ErrorMessages, ParameterText } from '../types.ts'
-import { enFileErrors, enWithPlace } from './file-errors.ts'
+import { enFileErrors, enShortCleanup, enWithPlace } from './file-errors.ts'
 
 /** Labels for keys of scenarios, actions and API calls that are not parameters. */
 const KEYS: Readonly<Record<string, ParameterText>> = {
@@ -40,6 +40,7 @@ export const enErrors = (
     String(fieldLabel ?? parameterLabel(named, String(name)))
   const figure = (value: string | number | undefined): string =>
     typeof value === 'number' ? format.number(value) : String(value)
+  const shortCleanup = enShortCleanup('T_cleanup', 'T_fail')
   const sentences: ErrorMessages = {
     ...enFileErrors(format),
     'not-a-scenario': () =>
@@ -73,10 +74,16 @@ export const enErrors = (
     'not-there-yet': ({ node }) => `n${node} has not joined by then. Choose a later time or another node.`,
     'to-itself': ({ name, fieldLabel }) =>
       `${label(name, fieldLabel)} is the same node twice. Choose two different nodes.`,
-    'out-of-range': ({ name, fieldLabel, value, minimum, maximum }) =>
-      `${label(name, fieldLabel)} must be between ${figure(minimum)} and ${figure(maximum)}, not ${figure(value)}.`,
-    'out-of-order': ({ low, high }) =>
-      `${label(high)} must not be less than ${label(low)}. Raise the first or lower the second.`,
+    'out-of-range': (values) => {
+      const { name, fieldLabel, value, minimum, maximum } = values
+      return isCleanupTooShort(values)
+        ? shortCleanup
+        : `${label(name, fieldLabel)} must be between ${figure(minimum)} and ${figure(maximum)}, not ${figure(value)}.`
+    },
+    'out-of-order': (values) =>
+      isCleanupTooShort(values)
+        ? shortCleanup
+        : `${label(values.high)} must not be less than ${label(values.low)}. Raise the first or lower the second.`,
     missing: ({ name }) => `An action is incomplete. Add this field: ${label(name)}.`,
     'no-such-action': () => 'This is no longer scheduled.',
     'call-unsupported': () =>

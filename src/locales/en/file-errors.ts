@@ -112,3 +112,8 @@ export function enWithPlace(sentence: string, values: Values): string {
     line === undefined ? '' : `Line ${line}${column === undefined ? '' : `, column ${column}`}: `
   return `${position}${where && `In ${where}: `}${sentence}${enAdvice(values)}`
 }
+
+/** Says how to write a cleanup delay, with the names that the page or a file gives the two timeouts. */
+export function enShortCleanup(cleanup: string, fail: string): string {
+  return `${cleanup} counts from the last heartbeat, so it cannot be less than ${fail}. For no cleanup delay, set it equal to ${fail}. For a delay, add that to ${fail}.`
+}

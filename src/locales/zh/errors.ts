@@ -1,7 +1,7 @@
 /** Errors in scenarios, links, files and API calls, each with its remedy, in Chinese. */
 import type { InputError } from '../../sim/core/result.ts'
 import type { Format } from '../format.ts'
-import { parameterLabel, wrapErrorMessages } from '../label.ts'
+import { isCleanupTooShort, parameterLabel, wrapErrorMessages } from '../label.ts'
 import type { ErrorMessages, ParameterText } from '../types.ts'
 import { zhFileErrors, zhWithPlace } from './file-errors.ts'
 
@@ -22,6 +22,9 @@ const KEYS: Readonly<Record<string, ParameterText>> = {
   trials: { label: '运行次数', hint: '' },
   cells: { label: '设置的组数', hint: '' },
 }
+
+const SHORT_CLEANUP =
+  'T_cleanup 从最后一次心跳算起，因此不能小于 T_fail。若要在过期后立即移除，请设为与 T_fail 相等；若要再等一段时间，请设为 T_fail 加上这段时间。'
 
 const quoted = (text: string | number | undefined): string => `“${String(text).slice(0, 40)}”`
 
@@ -69,9 +72,16 @@ export const zhErrors = (
     'not-there-yet': ({ node }) => `届时 n${node} 尚未加入。请选择更晚的时间或其他节点。`,
     'to-itself': ({ name, fieldLabel }) =>
       `${label(name, fieldLabel)}重复选择了同一个节点。请选择两个不同的节点。`,
-    'out-of-range': ({ name, fieldLabel, value, minimum, maximum }) =>
-      `${label(name, fieldLabel)}必须在 ${figure(minimum)} 到 ${figure(maximum)} 之间，不能是 ${figure(value)}。`,
-    'out-of-order': ({ low, high }) => `${label(high)}不能小于${label(low)}。请调大前者或调小后者。`,
+    'out-of-range': (values) => {
+      const { name, fieldLabel, value, minimum, maximum } = values
+      return isCleanupTooShort(values)
+        ? SHORT_CLEANUP
+        : `${label(name, fieldLabel)}必须在 ${figure(minimum)} 到 ${figure(maximum)} 之间，不能是 ${figure(value)}。`
+    },
+    'out-of-order': (values) =>
+      isCleanupTooShort(values)
+        ? SHORT_CLEANUP
+        : `${label(values.high)}不能小于${label(values.low)}。请调大前者或调小后者。`,
     missing: ({ name }) => `操作缺少字段：${label(name)}。请补充。`,
     'no-such-action': () => '该预定操作已不存在。',
     'call-unsupported': () =>

@@ -63,7 +63,7 @@ export function ParameterField(props: Props) {
           <span className="entry">
             <NumberField
               id={id}
-              spec={inShownUnit({ ...parameter, ...spec })}
+              spec={inShownUnit({ ...typedRangeOf(parameter), ...spec })}
               // The form's errors state the range in the stored unit.
               checkedByForm={inShownUnit(parameter).bareUnit === undefined}
               value={parseDraftNumber(value)}
@@ -104,6 +104,11 @@ export function ParameterField(props: Props) {
       </p>
     </div>
   )
+}
+
+/** Lets a T_cleanup of 0 through to the form, whose error says how to write "no cleanup delay". */
+export function typedRangeOf(parameter: NumberParameter): NumberParameter {
+  return parameter.name === 'tCleanupMs' ? { ...parameter, minimum: 0 } : parameter
 }
 
 function hasManyChoices(parameter: Parameter): boolean {

@@ -38,6 +38,19 @@ describe.each([
     expect(!read.ok && describeRefusal(read.error, draft, t)).toContain(about(label))
   })
 
+  test('the settings say how to write a T_cleanup without a delay', () => {
+    const advice = expect.stringMatching(/set it equal to T_fail|请设为与 T_fail 相等/)
+    const draftWith = (tCleanupMs: string) => ({ ...settingsDraftOf(scenario), own: { tCleanupMs } })
+    const fields = (
+      <SettingsFields draft={draftWith('0')} maximumNodes={256} change={ignore} valuesOf={ignore} />
+    )
+    expect(textsOf(fields, t, ERROR)).toEqual([advice])
+    for (const draft of [draftWith('0'), draftWith('2000')]) {
+      const read = readScenario(draftToScenario(draft, scenario), LOCAL_REGISTRY)
+      expect(!read.ok && describeRefusal(read.error, draft, t)).toEqual(advice)
+    }
+  })
+
   test('every number of a fault is refused under its label', () => {
     const fields = FAULTS.flatMap(({ fields }) => fields).filter(({ kind }) => kind === 'number')
     for (const field of new Map(fields.map((one) => [one.name, one])).values()) {
