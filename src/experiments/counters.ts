@@ -1,22 +1,16 @@
 /** Counts traffic and changes of belief without recording a trace. */
-import {
-  isDeadOrRemoved,
-  isSuspectedOrFailed,
-  LIVE,
-  type Members,
-  UNKNOWN,
-} from '../sim/core/members/belief.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed, type Members, UNKNOWN } from '../sim/core/members/belief.ts'
 import type { NodeRecorder } from '../sim/engine/node/node-recorder.ts'
 
-/** Counts over a whole cluster. */
+/** Counts over a whole cluster. The beliefs that a checkpoint holds count as if they had just been formed. */
 interface ClusterCounts {
   readonly sent: number
   readonly sentBytes: number
   readonly received: number
   readonly receivedBytes: number
-  /** How often an observer changed a member from live to suspected or worse. */
+  /** How often an observer began to suspect a member, or worse. */
   readonly alarms: number
-  /** How often an observer declared a listed member dead or removed it. */
+  /** How often an observer declared a member dead or removed it. */
   readonly deaths: number
   /** How often a member became suspected by at least one node: the alarms that an operator sees. */
   readonly suspected: number
@@ -27,19 +21,19 @@ interface ClusterCounts {
 export interface Counter {
   /** Returns a recorder that counts a node's events instead of tracing them. */
   recordOf(node: number): NodeRecorder
+  /** Notes that a process has ended. It no longer accuses anyone, and to accuse it is no mistake. */
+  stop(node: number): void
   /** Returns the counts since the last call and resets them. */
   take(): ClusterCounts
 }
 
-const ZERO_TALLY: ClusterCounts = {
+const ZERO_TALLY = {
   sent: 0,
   sentBytes: 0,
   received: 0,
   receivedBytes: 0,
   alarms: 0,
   deaths: 0,
-  suspected: 0,
-  declaredDead: 0,
 }
 
 interface CounterOptions {
@@ -54,22 +48,27 @@ interface CounterOptions {
 /** Creates a counter for a cluster. */
 export function createCounter(nodes: number, { since, member, onStart, onChange }: CounterOptions): Counter {
   const [first, end] = member === undefined ? [0, nodes] : [member, member + 1]
-  let tally: { -readonly [Name in keyof ClusterCounts]: number } = { ...ZERO_TALLY }
-  /** By member: how many nodes suspect it, and how many have declared it dead or removed it. */
-  const suspecters = new Int32Array(nodes)
-  const declarers = new Int32Array(nodes)
+  let tally = { ...ZERO_TALLY }
+  /** The beliefs of each process that has not ended. */
+  const lists = new Map<number, Uint8Array>()
+  const stopped = new Set<number>()
+  const suspicions = createAccusationCounter(nodes, stopped)
+  const declarations = createAccusationCounter(nodes, stopped)
 
   const countChange = (subject: number, from: number, to: number): void => {
-    if (from === LIVE && isSuspectedOrFailed(to)) tally.alarms++
-    if (from !== UNKNOWN && !isDeadOrRemoved(from) && isDeadOrRemoved(to)) tally.deaths++
-    if (isSuspectedOrFailed(from) !== isSuspectedOrFailed(to))
-      tally.suspected += adjustCount(suspecters, subject, isSuspectedOrFailed(to))
-    if (isDeadOrRemoved(from) !== isDeadOrRemoved(to))
-      tally.declaredDead += adjustCount(declarers, subject, isDeadOrRemoved(to))
+    if (isSuspectedOrFailed(from) !== isSuspectedOrFailed(to)) {
+      if (isSuspectedOrFailed(to)) tally.alarms++
+      suspicions.change(subject, isSuspectedOrFailed(to))
+    }
+    if (isDeadOrRemoved(from) !== isDeadOrRemoved(to)) {
+      if (isDeadOrRemoved(to)) tally.deaths++
+      declarations.change(subject, isDeadOrRemoved(to))
+    }
   }
 
   const recordOf = (node: number): NodeRecorder => {
     const previous = new Uint8Array(end)
+    lists.set(node, previous)
     const compare = (tick: number, { beliefs }: Members): void => {
       for (
         let subject = nextChange(previous, beliefs, first);
@@ -86,6 +85,7 @@ export function createCounter(nodes: number, { since, member, onStart, onChange 
     }
     return {
       began(tick, members) {
+        stopped.delete(node)
         onStart(tick, node)
         compare(tick, members)
       },
@@ -104,17 +104,19 @@ export function createCounter(nodes: number, { since, member, onStart, onChange 
         // A leave changes no count.
       },
       take: () => NO_WORDS,
-      restart(members) {
-        // The beliefs held when counting starts are not changes.
-        compare(since, members)
-        tally = { ...ZERO_TALLY }
-      },
+      restart: (members) => compare(since, members),
     }
   }
   return {
     recordOf,
+    stop(node) {
+      stopped.add(node)
+      for (const [subject, belief] of lists.get(node)?.entries() ?? [])
+        if (subject !== node) countChange(subject, belief, UNKNOWN)
+      lists.delete(node)
+    },
     take() {
-      const taken = tally
+      const taken = { ...tally, suspected: suspicions.take(), declaredDead: declarations.take() }
       tally = { ...ZERO_TALLY }
       return taken
     },
@@ -128,11 +130,33 @@ function nextChange(previous: Uint8Array, beliefs: Members['beliefs'], start: nu
   return at
 }
 
-/** Increments or decrements a member's count. Returns 1 if it rose from zero, otherwise 0. */
-function adjustCount(holding: Int32Array, subject: number, holds: boolean): number {
-  const before = holding[subject] as number
-  holding[subject] = before + (holds ? 1 : -1)
-  return holds && before === 0 ? 1 : 0
+/**
+ * Counts how often a running member goes from having no accuser to having one. A member that is accused at any time in a
+ * period counts at least once in it. Otherwise, a cluster whose accusations never end would look healthy.
+ */
+function createAccusationCounter(nodes: number, stopped: ReadonlySet<number>) {
+  const accusers = new Int32Array(nodes)
+  /** The members that were accused when the period began, and have not been accused anew. */
+  let carriedOver = new Set<number>()
+  let begun = 0
+  return {
+    change(member: number, accuses: boolean): void {
+      const before = accusers[member] as number
+      accusers[member] = before + (accuses ? 1 : -1)
+      if (before > 0 || stopped.has(member)) return
+      begun++
+      carriedOver.delete(member)
+    },
+    /** Returns the period's count, and starts the next period. */
+    take(): number {
+      const count = begun + carriedOver.size
+      begun = 0
+      carriedOver = new Set(
+        [...accusers.keys()].filter((member) => accusers[member] !== 0 && !stopped.has(member)),
+      )
+      return count
+    },
+  }
 }
 
 const NO_WORDS = new Uint32Array(0)

@@ -9,9 +9,9 @@ export interface SteadyState {
   readonly rounds: number
   /** Per node and hour of virtual time. */
   readonly falsePositives: number
-  /** Changes from live to suspected or worse, per node and hour of virtual time. */
+  /** Changes to suspected or worse, per node and hour of virtual time. */
   readonly falseAlarms: number
-  /** Changes from listed to dead or removed, per node and hour of virtual time. */
+  /** Changes to dead or removed, per node and hour of virtual time. */
   readonly falseDeaths: number
   /** Per node and period. */
   readonly messages: { readonly sent: number; readonly received: number }
@@ -20,18 +20,20 @@ export interface SteadyState {
 
 const MS_PER_HOUR = 3_600_000
 
-/** Runs a warmed-up cluster for `rounds` and returns its traffic and false positive rates. */
+/**
+ * Runs a warmed-up cluster for `rounds` and returns its traffic and false positive rates. The rates include the
+ * accusations that remain from the warm-up, since one that never ends is never made again.
+ */
 export function measureSteadyState(scenario: Scenario, warm: Checkpoint, rounds: number): SteadyState {
   const { nodes, params } = scenario
   const cluster = watchCluster(scenario, { from: warm })
-  const before = cluster.falsePositives()
   cluster.run(warm.coordinator.now + rounds * params.ticksPerRound)
   const totals = cluster.take()
   const periods = nodes * rounds
   const hours = (periods * params.roundMs) / MS_PER_HOUR
   return {
     rounds,
-    falsePositives: rounded((cluster.falsePositives() - before) / hours),
+    falsePositives: rounded(cluster.falsePositives() / hours),
     falseAlarms: rounded(totals.alarms / hours),
     falseDeaths: rounded(totals.deaths / hours),
     messages: { sent: rounded(totals.sent / periods), received: rounded(totals.received / periods) },

@@ -31,17 +31,21 @@ export function watchCluster(scenario: Scenario, { from, member }: Options = {})
   let events = 0
   let hosts: FastEngine['hosts'] = []
 
+  const recordDown = (tick: number, node: number, reason: number): void => {
+    listener.down(tick, node, reason, events++)
+    stop(node)
+  }
   /** The schedule does not say when a process ends by itself, as it does after a leave. */
   const recordExit = (tick: number, node: number): void => {
-    if (hosts[node] === null && up[node] === 1) listener.down(tick, node, QUIT, events++)
+    if (hosts[node] === null && up[node] === 1) recordDown(tick, node, QUIT)
   }
   const recordFault = (event: ClusterEvent): void => {
     if (event.kind === 'froze' || event.kind === 'resumed')
       listener[event.kind](event.tick, event.node, events++)
     if (event.kind === 'down' && event.reason !== LEFT && up[event.node] === 1)
-      listener.down(event.tick, event.node, event.reason, events++)
+      recordDown(event.tick, event.node, event.reason)
   }
-  const { recordOf, take } = createCounter(nodes, {
+  const { recordOf, stop, take } = createCounter(nodes, {
     since: from?.coordinator.now ?? 0,
     member,
     onStart: (tick, node) => listener.up(tick, node, events++),

@@ -65,9 +65,9 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
   /** What an outcome counts, where its name is not enough. */
   counts: {
     falsePositives: 'Each node that presumes a healthy member dead counts once. A suspicion does not count.',
-    falseAlarms: 'A member counts when it gets its first accuser, and again only after all have withdrawn.',
+    falseAlarms: 'An accused member counts once, and again only after all its accusers have withdrawn.',
     falseDeaths:
-      'A member counts when the first node gives it up, and again only after all have taken it back.',
+      'A member that any node has given up counts once, and again only after all have taken it back.',
   } as Readonly<Record<string, string>>,
   stayAccused: (places: string, percent: number): string =>
     `Members stay accused${places && ` (${places})`}: on average, ${number(percent)} % or more of the entries do not say alive. A lasting accusation counts only once, so a low count is not a good result here.`,

@@ -62,8 +62,8 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
   },
   counts: {
     falsePositives: '每有一个节点把正常成员判定为失效，就计一次；怀疑不计入。',
-    falseAlarms: '成员出现第一个指控者时计一次；所有指控都撤回后，才会再次计数。',
-    falseDeaths: '成员首次被某个节点判定失效或移除时计一次；所有节点都重新接纳它之后，才会再次计数。',
+    falseAlarms: '受到指控的成员计一次；所有指控都撤回后，才会再次计数。',
+    falseDeaths: '被任一节点判定失效或移除的成员计一次；所有节点都重新接纳它之后，才会再次计数。',
   },
   stayAccused: (places, percent) =>
     `成员持续受到指控${places && `（${places}）`}：平均至少有 ${number(percent)}% 的条目未标为存活。持续的指控只计一次，因此这里次数少并不代表结果好。`,

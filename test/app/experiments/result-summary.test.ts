@@ -203,10 +203,10 @@ test('suspicions are in the answer where there is no false positive', () => {
   ])
 })
 
-test('no accusation at all is not presented as good if the timeout is far too short', () => {
+test('accusations that never end are counted, and not presented as good', () => {
   const results = sweep({ measure: 'calm', across: { name: 'tFailMs', values: [500] }, trials: 2 })
   expect(summaryOf(results, 'falseAlarms')).toEqual([
-    expect.stringContaining('It happened in none of 2 runs.'),
+    expect.stringContaining('The mean is 120.'),
     expect.stringMatching(/^Members stay accused: /),
   ])
 })
