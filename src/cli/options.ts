@@ -29,6 +29,11 @@ export function countOption(
   return optionFor(number(name, { unit: 'count', minimum: 1, ...bounds }), description)
 }
 
+/** A whole number whose default depends on the scenario, so it is undefined unless the user gives it. */
+export function optionalCountOption(name: string, description: string, maximum: number): Option {
+  return countOption(name, description, { default: 1, maximum }).default(undefined)
+}
+
 export function nodesOption(bounds: { readonly default?: number; readonly maximum?: number } = {}): Option {
   return countOption('nodes', 'cluster size', {
     default: 12,
@@ -46,8 +51,12 @@ export function seedOption(): Option {
   return countOption('seed', 'random seed', { default: 1, minimum: 0, maximum: 4294967295 })
 }
 
-export function tfailOption(defaultValue: number): Option {
-  return countOption('tfailRounds', 'T_fail in rounds', { default: defaultValue, maximum: 100_000 })
+export function tfailOption(): Option {
+  return optionalCountOption(
+    'tfailRounds',
+    "T_fail in rounds (by default the protocol's, for this size)",
+    100_000,
+  )
 }
 
 /**

@@ -17,8 +17,9 @@ import {
 } from '../sim/script/replay-call.ts'
 import type { Value } from '../sim/script/value.ts'
 import { emptyFrame, foldFrame, truthOf } from '../sim/trace/frame.ts'
+import { lastEventRound } from './run-length.ts'
 
-/** How long to wait for a call. */
+/** How long to wait for a call after the last action, which may start or resume the node. */
 export const TIMEOUT_ROUNDS = 100
 
 /**
@@ -44,7 +45,8 @@ export function followNode(
   }
   const engine = createLocalEngine({ scenario: { code: { members: '', text }, ...scenario }, registry })
   const frame = emptyFrame(scenario.nodes, 0, absentNodes(scenario.actions, registry.faults))
-  for (let round = 0; round < TIMEOUT_ROUNDS; round++) {
+  const untilLastAction = Math.max(0, (lastEventRound(scenario, registry) ?? 0) - tick / ticksPerRound)
+  for (let round = 0; round < untilLastAction + TIMEOUT_ROUNDS; round++) {
     const chunks = engine.run(tick + round * ticksPerRound + 1)
     if (found[0]) return formatSteps(found[0], text)
     for (const chunk of chunks) foldFrame(frame, chunk.words, (chunk.round + 1) * ticksPerRound)

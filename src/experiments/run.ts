@@ -1,6 +1,7 @@
 /** Runs a scenario and summarises it: digest, message counts, failures and false positives. */
 
 import { absentNodes } from '../sim/core/actions/schedule.ts'
+import { UNKNOWN } from '../sim/core/members/belief.ts'
 import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../sim/core/records/digest.ts'
 import { REASONS } from '../sim/core/records/event.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
@@ -9,7 +10,7 @@ import type { Crash } from '../sim/engine/engine.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
 import type { Chunk } from '../sim/engine/traced/trace-writer.ts'
-import { emptyFrame, type Frame } from '../sim/trace/frame.ts'
+import { emptyFrame, type Frame, isRunning } from '../sim/trace/frame.ts'
 import type { ClusterEvent, Staged } from '../sim/trace/queries/cluster-event.ts'
 import {
   DETECTION_STAGES,
@@ -19,7 +20,7 @@ import {
   tallyOf,
 } from '../sim/trace/queries/event-log.ts'
 import { startFailureRecord } from '../sim/trace/queries/failure-record.ts'
-import { readEvents } from '../sim/trace/reader.ts'
+import { type EventListener, readEvents } from '../sim/trace/reader.ts'
 import type { OnProgress } from './progress.ts'
 
 /** Sequence numbers are below 2^32. */
@@ -42,7 +43,7 @@ export interface RunReport {
   readonly killed: readonly DeathReport[]
   /** How often a running or paused member was given up: the playground's figure. */
   readonly falsePositives: number
-  /** How often a running member went from live to suspected or worse. */
+  /** How often a running member was suspected or presumed dead. */
   readonly falseAlarms: number
   /** The errors in the scenario's script that crashed a node, earliest first. Absent if there are none. */
   readonly scriptErrors?: readonly {
@@ -86,12 +87,26 @@ export function createReporter(scenario: Scenario) {
   const counts = { messages: 0, delivered: 0, dropped: 0 }
   const inFlight = new Set<number>()
   let digest: Digest = EMPTY_DIGEST
+  /** False positives on running members that the observer never believed live. The event log has no alarm for them. */
+  let firstSightAlarms = 0
+  const listenerFor = (round: number): EventListener => {
+    const listener = record.listenerFor(round)
+    return {
+      ...listener,
+      judge(tick, observer, member, from, to, at) {
+        const before = record.falsePositives.givenUp
+        listener.judge(tick, observer, member, from, to, at)
+        if (from === UNKNOWN && isRunning(record.frame, member))
+          firstSightAlarms += record.falsePositives.givenUp - before
+      },
+    }
+  }
   return {
     read(chunks: readonly Chunk[]): void {
       for (const chunk of chunks) {
         count(chunk.words, counts, inFlight)
         watch.read(chunk.words)
-        readEvents(chunk.words, record.listenerFor(chunk.round))
+        readEvents(chunk.words, listenerFor(chunk.round))
         digest = chunk.digest
       }
     },
@@ -108,7 +123,7 @@ export function createReporter(scenario: Scenario) {
         reportDeath(death, record.detectionOf(death.node, death.tick).allDetected, params),
       ),
       falsePositives: record.falsePositives.givenUp,
-      falseAlarms: watch.falseAlarms,
+      falseAlarms: watch.falseAlarms + firstSightAlarms,
     }),
   }
 }
@@ -158,9 +173,6 @@ export function reportDeath(death: Death, detectedTick: number | null, timeBase:
     lastStaleRound: round(death.allSuspicionTick),
   }
 }
-
-export const DEFAULT_ROUNDS = 200
-export const MAX_ROUNDS = 1_000_000
 
 interface RunOptions {
   readonly registry?: EngineRegistry

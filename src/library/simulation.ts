@@ -1,12 +1,7 @@
 /** The library's functions that run a scenario, to the end or round by round. */
 
-import {
-  createReporter,
-  DEFAULT_ROUNDS,
-  MAX_ROUNDS,
-  type RunReport,
-  runScenario,
-} from '../experiments/run.ts'
+import { createReporter, type RunReport, runScenario } from '../experiments/run.ts'
+import { defaultRounds, describeLeftOut, MAX_ROUNDS } from '../experiments/run-length.ts'
 import { describeError } from '../formats/describe-error.ts'
 import { readActionInput, readScenarioFile } from '../formats/reader.ts'
 import { withScriptErrors } from '../formats/script-errors.ts'
@@ -54,8 +49,9 @@ export interface SimulationFrame extends PlainFrame {
 }
 
 /**
- * Runs a scenario for `rounds` rounds (200 by default) and returns the report that `gossip-playground run`
- * prints. The scenario can also be the text or the bytes of a file, including a saved run.
+ * Runs a scenario and returns the report that `gossip-playground run` prints. Without `rounds`, it runs 200
+ * rounds, or enough to show the result of the last action. The scenario can also be the text or the bytes of a
+ * file, including a saved run.
  * @throws if the scenario is not valid.
  */
 export function simulate(
@@ -64,9 +60,14 @@ export function simulate(
 ): RunReport {
   if (typeof options !== 'object' || options === null)
     throw new Error('The options must be an object such as { rounds: 100 }.')
-  const rounds = orThrow(readInteger('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
   const registry = currentRegistry()
-  return runScenario(readInput(scenario, registry), rounds, { registry, addCrashes: withScriptErrors })
+  const read = readInput(scenario, registry)
+  const rounds = orThrow(
+    readInteger('rounds', options.rounds ?? defaultRounds(read, registry), 1, MAX_ROUNDS),
+  )
+  const leftOut = describeLeftOut(read, rounds, registry)
+  if (leftOut) warn(leftOut)
+  return runScenario(read, rounds, { registry, addCrashes: withScriptErrors })
 }
 
 /**
@@ -109,8 +110,12 @@ export function createSimulation(input: ScenarioInput | string | Uint8Array = {}
 /** Reads a scenario, and prints the warnings that the command would. */
 function readInput(input: unknown, registry: EngineRegistry): Scenario {
   const { scenario, warnings } = orThrow(readScenarioFile(input, registry))
-  for (const warning of warnings) console.warn(`gossip-playground: ${describeError(warning)}`)
+  for (const warning of warnings) warn(describeError(warning))
   return scenario
+}
+
+function warn(message: string): void {
+  console.warn(`gossip-playground: ${message}`)
 }
 
 function startRun(scenario: Scenario, registry: EngineRegistry) {

@@ -34,8 +34,8 @@ describe('the mistake command', () => {
   test('computes with a loss below 1%', async () => {
     const at = async (loss: string): Promise<number> =>
       JSON.parse((await mistake('--loss', loss)).stdout).mistake
-    expect(await at('0.005')).toBeGreaterThan(await at('0'))
-    expect(await at('0.005')).toBeLessThan(await at('1'))
+    expect(await at('0.5%')).toBeGreaterThan(await at('0'))
+    expect(await at('0.5%')).toBeLessThan(await at('1'))
   })
 
   test('rejects a cluster in which no false positive is possible', async () =>

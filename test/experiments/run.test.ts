@@ -91,3 +91,9 @@ test('a graceful leave has no detection time', () => {
     { detectionMs: null, allDetectedRound: null, allDeadRound: expect.any(Number) },
   ])
 })
+
+test('a verdict on a member that was never believed live is a false alarm too', () => {
+  const report = runScenario(scenarioOf({ protocol: 'central', nodes: 8, params: { tFailMs: 50 } }), 20)
+  expect(report.falsePositives).toBeGreaterThan(0)
+  expect(report.falseAlarms).toBe(report.falsePositives)
+})

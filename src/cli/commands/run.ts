@@ -1,13 +1,8 @@
 /** The `run` command: runs a scenario and reports its digest, messages and failures. */
 import { Command } from 'commander'
 import type { OnProgress } from '../../experiments/progress.ts'
-import {
-  createReporter,
-  DEFAULT_ROUNDS,
-  MAX_ROUNDS,
-  type RunReport,
-  runScenario,
-} from '../../experiments/run.ts'
+import { createReporter, type RunReport, runScenario } from '../../experiments/run.ts'
+import { DEFAULT_ROUNDS, defaultRounds, describeLeftOut, MAX_ROUNDS } from '../../experiments/run-length.ts'
 import { withScriptErrors } from '../../formats/script-errors.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
@@ -15,13 +10,13 @@ import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadFile } from '../input.ts'
 import { RUN_REGISTRY, runLargeScenario } from '../large-run.ts'
-import { countOption } from '../options.ts'
+import { countOption, optionalCountOption } from '../options.ts'
 import { examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
 import { openThreads } from '../threads.ts'
 
 interface Options {
-  readonly rounds: number
+  readonly rounds?: number
   readonly shards: number
   readonly trace: boolean
 }
@@ -34,16 +29,25 @@ export function runCommand(context: Context): Command {
     .summary('run a scenario and report on it')
     .description('Run a scenario. Reports its digest, its messages and when each failure was detected.')
     .argument('<scenario>', 'a scenario or a saved run, or - for standard input')
-    .addOption(countOption('rounds', 'rounds to run', { default: DEFAULT_ROUNDS, maximum: MAX_ROUNDS }))
+    .addOption(
+      optionalCountOption(
+        'rounds',
+        `rounds to run (by default ${DEFAULT_ROUNDS}, or enough to show the result of the last action)`,
+        MAX_ROUNDS,
+      ),
+    )
     .addOption(countOption('shards', 'threads to spread the nodes over', { default: 1, maximum: 64 }))
     .option('--no-trace', 'run a large cluster much faster, and leave the digest and some counts out')
     .addHelpText('after', examples('run scenario.json --rounds 100'))
     .action(async (path: string, options: Options) => {
-      const { rounds, shards } = options
+      const { shards } = options
       const { workerFile } = context
       const { scenario } = await loadFile(path, ['scenario', 'run'], context, RUN_REGISTRY)
       if (shards > scenario.nodes)
         throw new CliError(`--shards must be at most the number of nodes, ${scenario.nodes}, not ${shards}.`)
+      const rounds = options.rounds ?? defaultRounds(scenario, LOCAL_REGISTRY)
+      const leftOut = describeLeftOut(scenario, rounds, LOCAL_REGISTRY)
+      if (leftOut) context.stderr(`warning: ${leftOut}\n`)
       const isTraced = options.trace && scenario.nodes <= LOCAL_REGISTRY.maximumNodes
       if (isTraced && scenario.nodes > SLOW_TRACE_NODES)
         context.stderr(
@@ -52,7 +56,7 @@ export function runCommand(context: Context): Command {
       const report = await withProgress<object>(context, (onProgress) => {
         if (!isTraced) return runLargeScenario(scenario, rounds, onProgress)
         return shards > 1 && workerFile !== undefined
-          ? runInThreads(scenario, options, workerFile, onProgress)
+          ? runInThreads(scenario, rounds, shards, workerFile, onProgress)
           : runScenario(scenario, rounds, { onProgress, addCrashes: withScriptErrors })
       })
       printReport(context, report)
@@ -61,7 +65,8 @@ export function runCommand(context: Context): Command {
 
 async function runInThreads(
   scenario: Scenario,
-  { rounds, shards }: Options,
+  rounds: number,
+  shards: number,
   workerFile: string,
   onProgress?: OnProgress,
 ): Promise<RunReport> {

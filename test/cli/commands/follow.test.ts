@@ -58,3 +58,11 @@ test('an idle node is told from one that is down', async () => {
   expect((await follow(scenario, '--node 1 --tick 50')).stderr).toContain('Node 1 is idle')
   expect((await follow(scenario, '--node 2 --tick 50')).stderr).toContain('Node 2 is not running')
 })
+
+test('waits for a node that joins late', async () => {
+  const { code, stderr } = await follow(
+    { nodes: 4, actions: [{ at: '60s', kind: 'join', node: 3, through: 0 }] },
+    '--node 3',
+  )
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+})
