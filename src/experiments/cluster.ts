@@ -1,4 +1,5 @@
 /** Sets up the clusters that experiments run on: no failures and minimal latency. */
+import { isFailed } from '../sim/core/members/belief.ts'
 import type { Params } from '../sim/core/parameters/parameter.ts'
 import type { Result } from '../sim/core/result.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
@@ -50,4 +51,12 @@ export function countNonLivePairs(engine: Pick<FastEngine, 'hosts'>): number {
     if (live > 0 || !host.members().cells) unbelieved += engine.hosts.length - live
   }
   return unbelieved
+}
+
+/** Whether some node presumes a member dead. In a cluster without failures, that is a false positive. */
+export function holdsVerdict({ hosts }: Pick<FastEngine, 'hosts'>): boolean {
+  // A full list is expensive to build in a large cluster, so the summary is asked first.
+  return hosts.some(
+    (host) => host && host.summarize(0).live < hosts.length && host.members().beliefs.some(isFailed),
+  )
 }

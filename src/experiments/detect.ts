@@ -9,19 +9,20 @@ import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine, hasCompactVariant } from '../sim/engine/fast/large-cluster.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
-import { MAX_COPIED_NODES } from './cluster.ts'
+import { holdsVerdict, MAX_COPIED_NODES } from './cluster.ts'
 import {
-  believersOf,
   type Detection,
   type DetectionTicks,
   declaresDead,
   detectionOf,
   detectMany,
+  isBelievedByAll,
   recordStages,
   UNDETECTED,
   warmUp,
 } from './detection-trial.ts'
 import { type OnProgress, runTrials } from './progress.ts'
+import { DEFAULT_ROUNDS, reactionRounds } from './run-length.ts'
 import { rounded, type Summary, summarize } from './statistics.ts'
 import { measureSteadyState, type SteadyState } from './steady-state.ts'
 
@@ -41,13 +42,18 @@ export interface DetectReport {
   /** In whole periods begun after the kill, starting at 1, as the SWIM paper counts. */
   readonly firstDetection: Summary | null
   /**
-   * Trials that timed out before every node that had believed the victim live declared it dead (or suspected
-   * it, if the protocol never declares members dead).
+   * Trials that timed out before every node declared the victim dead (or suspected it, if the protocol never
+   * declares members dead).
    */
   readonly unfinished: number
+  /**
+   * Trials that the times leave out, because a running member was presumed dead before the kill, or some node did
+   * not believe the victim live.
+   */
+  readonly unhealthy: number
   /** Null for large clusters: they are sampled once per period, which would miss most false positives. */
   readonly falsePositivesPerNodeHour: number | null
-  /** Like the above, for live members that were suspected or given up. */
+  /** Like the above, for members that were suspected or given up. */
   readonly falseAlarmsPerNodeHour: number | null
   /** Like the above, for members declared dead or removed. Most suspects refute in time. */
   readonly falseDeathsPerNodeHour: number | null
@@ -66,12 +72,14 @@ export interface DetectOptions {
   readonly nodes: number
   readonly trials: number
   readonly seed: number
-  /** The maximum length of a trial. */
-  readonly rounds: number
+  /** The maximum length of a trial. By default it outlasts the timeouts. */
+  readonly rounds?: number
   /** How long messages and false positives are counted while nobody dies. */
   readonly quietRounds: number
   /** In percent. */
   readonly loss: number
+  /** A preset keeps its network, and the mechanisms that a measurement otherwise switches off, as it does in a file. */
+  readonly preset?: Params | undefined
   /** Parameters of the protocol, not validated yet. */
   readonly params: Readonly<Record<string, unknown>>
 }
@@ -81,49 +89,62 @@ export function detect(
   options: DetectOptions,
   onProgress?: OnProgress,
 ): Result<DetectReport & { readonly loss: number }> {
-  const { protocol, nodes, trials, seed, loss, params: given } = options
+  const { protocol, nodes, trials, seed, loss, preset } = options
   const base = { protocol: protocol.name, nodes, seed }
   const isLarge = nodes > MAX_COPIED_NODES && hasCompactVariant(protocol.name)
-  const params = { ...NETWORK, ...protocol.measured, ...(isLarge && startAcquainted(protocol)), ...given }
+  const given = { ...(preset ?? NETWORK), ...options.params }
+  const params = { ...(!preset && protocol.measured), ...(isLarge && startAcquainted(protocol)), ...given }
   const registry = isLarge ? LARGE_CLUSTER_REGISTRY : LOCAL_REGISTRY
   const scenario = readScenario({ ...base, params, actions: lossActions(loss) }, registry)
   if (!scenario.ok) return scenario
+  const rounds = options.rounds ?? Math.max(DEFAULT_ROUNDS, reactionRounds(scenario.value, registry))
+  const lengths = { ...options, rounds }
   if (isLarge) {
-    const { found, quiet } = detectInLargeCluster(scenario.value, options, onProgress)
+    const { found, quiet } = detectInLargeCluster(scenario.value, lengths, onProgress)
     return ok({ ...reportOf(scenario.value, trials, found, quiet), loss })
   }
   // The cluster forms with all of the protocol's mechanisms on, and before any message is lost.
-  const before = readScenario({ ...base, params: { ...NETWORK, ...given } }, LOCAL_REGISTRY)
+  const before = readScenario({ ...base, params: given }, LOCAL_REGISTRY)
   if (!before.ok) return before
-  return ok({ ...measureDetection(scenario.value, before.value, options, onProgress), loss })
+  return ok({ ...measureDetection(scenario.value, before.value, lengths, onProgress), loss })
 }
+
+type Lengths = Required<Pick<DetectOptions, 'trials' | 'rounds' | 'quietRounds'>>
 
 /** Runs the trials. The cluster is warmed up under the scenario `before`. */
 function measureDetection(
   scenario: Scenario,
   before: Scenario,
-  { trials, rounds, quietRounds }: DetectOptions,
+  { trials, rounds, quietRounds }: Lengths,
   onProgress?: OnProgress,
 ): DetectReport {
   const warm = warmUp(before)
-  // Skip the trials if the protocol has no failure detector.
-  const detects = detectsFailures(findProtocol(scenario, LOCAL_REGISTRY))
   const runBlock = (block: number): Detection[] => {
     const first = block * TRIALS_PER_CLUSTER
     const seed = createRng(before.seed, block, 0, 'block').next()
     const from = block === 0 ? warm : warmUp({ ...before, seed })
     return detectMany(scenario, from, Math.min(TRIALS_PER_CLUSTER, trials - first), rounds, first)
   }
-  const found = runTrials(detects ? Math.ceil(trials / TRIALS_PER_CLUSTER) : 0, runBlock, onProgress).flat()
+  const found = runTrials(
+    hasDetector(scenario) ? Math.ceil(trials / TRIALS_PER_CLUSTER) : 0,
+    runBlock,
+    onProgress,
+  ).flat()
   return reportOf(scenario, trials, found, measureSteadyState(scenario, warm, quietRounds))
 }
 
+function hasDetector(scenario: Scenario): boolean {
+  return detectsFailures(findProtocol(scenario, LOCAL_REGISTRY))
+}
+
 function reportOf(
-  { protocol, nodes, seed, params }: Scenario,
+  scenario: Scenario,
   trials: number,
   found: readonly Detection[],
   quiet: LargeClusterReport['quiet'] & Partial<SteadyState>,
 ): DetectReport {
+  const { protocol, nodes, seed, params } = scenario
+  const unhealthy = hasDetector(scenario) ? trials - found.length : 0
   return {
     protocol,
     nodes,
@@ -137,7 +158,8 @@ function reportOf(
     allDead: summarizeStage(found, 'allDead'),
     allSuspicion: summarizeStage(found, 'allSuspicion'),
     firstDetection: summarizeStage(found, 'firstDetection'),
-    unfinished: trials - found.filter(({ isOver }) => isOver).length,
+    unfinished: trials - unhealthy - found.filter(({ isOver }) => isOver).length,
+    unhealthy,
     falsePositivesPerNodeHour: quiet.falsePositives ?? null,
     falseAlarmsPerNodeHour: quiet.falseAlarms ?? null,
     falseDeathsPerNodeHour: quiet.falseDeaths ?? null,
@@ -182,25 +204,25 @@ const MEMBERS_PER_TRIAL = 32
 interface Death {
   readonly tick: number
   readonly victim: number
-  /** The nodes that believed the victim live at the last sample before the kill. Empty until then. */
-  believers: readonly number[]
+  /** Set if some node did not believe the victim live at the last sample before the kill. */
+  isUnhealthy: boolean
   readonly found: DetectionTicks
 }
 
-/** Measures the traffic of a healthy cluster for `quietRounds`, then runs the detection trials. */
+/** Measures the traffic of a healthy cluster for `quietRounds`, then runs the trials. Leaves out the unhealthy ones. */
 export function detectInLargeCluster(
   scenario: Scenario,
-  { trials, rounds, quietRounds }: { trials: number; rounds: number; quietRounds: number },
+  { trials, rounds, quietRounds }: Lengths,
   onProgress?: OnProgress,
 ): LargeClusterReport {
   const maxPerRun = Math.max(1, Math.floor(scenario.nodes / MEMBERS_PER_TRIAL))
   const cluster = createConvergedCluster(scenario)
   const quiet = cluster.watchQuiet(quietRounds)
   const found = cluster.kill(Math.min(trials, maxPerRun), rounds)
-  for (let block = 1; found.length < trials; block++) {
-    onProgress?.(found.length, trials)
+  for (let block = 1; block * maxPerRun < trials; block++) {
+    onProgress?.(block * maxPerRun, trials)
     const seed = createRng(scenario.seed, block, 0, 'block').next()
-    const count = Math.min(trials - found.length, maxPerRun)
+    const count = Math.min(trials - block * maxPerRun, maxPerRun)
     for (const trial of createConvergedCluster({ ...scenario, seed }).kill(count, rounds)) found.push(trial)
   }
   return { found, quiet }
@@ -237,21 +259,25 @@ function createConvergedCluster(scenario: Scenario) {
       }
     },
     kill(trials: number, rounds: number): Detection[] {
+      if (holdsVerdict(engine)) return []
       const deaths = scheduleKills((round + 1) * ticksPerRound, trials, scenario)
       const kills = deaths.map(({ tick, victim }) => ({ at: tick, kind: 'kill', node: victim }))
       engine.follow({ ...scenario, actions: [...scenario.actions, ...kills] })
-      const isOver = ({ found, tick }: Death): boolean =>
+      const isOver = ({ found, tick, isUnhealthy }: Death): boolean =>
+        isUnhealthy ||
         (declaresDead(scenario) ? found.allDead : found.allDoubt) !== null ||
         (round - rounds) * ticksPerRound > tick
       for (let open = deaths; open.length > 0; open = open.filter((death) => !isOver(death))) {
         for (const death of open)
           if (Math.ceil(death.tick / ticksPerRound) === round + 1)
-            death.believers = believersOf(engine, death.victim)
+            death.isUnhealthy = !isBelievedByAll(engine, death.victim)
         next()
         for (const death of open)
           if (death.tick < round * ticksPerRound) recordDetection(engine, death, round * ticksPerRound)
       }
-      return deaths.map(({ tick, found }) => detectionOf(found, tick, scenario))
+      return deaths
+        .filter(({ isUnhealthy }) => !isUnhealthy)
+        .map(({ tick, found }) => detectionOf(found, tick, scenario))
     },
   }
 
@@ -263,7 +289,7 @@ function createConvergedCluster(scenario: Scenario) {
     return Array.from({ length: trials }, (_, trial) => ({
       tick: firstTick + rng.below(window),
       victim: trial * apart + rng.below(apart),
-      believers: [],
+      isUnhealthy: false,
       found: { ...UNDETECTED },
     })).sort((a, b) => a.tick - b.tick)
   }
@@ -275,10 +301,8 @@ function liveCounts({ hosts }: FastEngine): number[] {
 }
 
 /** Records the detection stages that a failure has reached by `tick`. */
-function recordDetection({ hosts }: FastEngine, { victim, believers, found }: Death, tick: number): void {
-  const beliefs = believers.flatMap((node) => hosts[node]?.summarize(victim).belief ?? [])
-  // If no node believed the victim live, there is nothing to detect.
-  if (beliefs.length === 0) return
+function recordDetection({ hosts }: FastEngine, { victim, found }: Death, tick: number): void {
+  const beliefs = hosts.flatMap((host) => host?.summarize(victim).belief ?? [])
   recordStages(found, beliefs, tick)
   if (beliefs.some(isFailed)) found.firstDetected ??= tick
   if (beliefs.every(isFailed)) found.allDetected ??= tick

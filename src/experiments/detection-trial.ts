@@ -8,7 +8,7 @@ import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Checkpoint } from '../sim/engine/traced/checkpoint.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
-import { countNonLivePairs } from './cluster.ts'
+import { countNonLivePairs, holdsVerdict } from './cluster.ts'
 import { type WatchedCluster, watchCluster } from './watched-cluster.ts'
 
 /** Detection times in periods since the kill. Null if the stage was not reached before the timeout. */
@@ -50,7 +50,7 @@ export function warmUp(scenario: Scenario): Checkpoint {
   return engine.checkpoint()
 }
 
-/** Runs independent trials, numbered from `first`, from one warmed-up checkpoint. */
+/** Runs independent trials, numbered from `first`, from one warmed-up checkpoint. Leaves out the unhealthy ones. */
 export function detectMany(
   scenario: Scenario,
   warm: Checkpoint,
@@ -60,11 +60,14 @@ export function detectMany(
 ): Detection[] {
   return Array.from({ length: trials }, (_, i) =>
     detectOnce(scenario, warm, createRng(scenario.seed, first + i, 0, 'trial'), rounds),
-  )
+  ).filter((detection) => detection !== null)
 }
 
-/** Kills a random member at a random moment and waits up to `rounds` for detection. */
-function detectOnce(scenario: Scenario, from: Checkpoint, rng: Rng, rounds: number): Detection {
+/**
+ * Kills a random member at a random moment and waits up to `rounds` for detection. Returns null if the cluster is
+ * unhealthy at that moment, because a false positive would then pass for an early detection.
+ */
+function detectOnce(scenario: Scenario, from: Checkpoint, rng: Rng, rounds: number): Detection | null {
   const { nodes, params } = scenario
   const { ticksPerRound } = params
   const victim = rng.below(nodes)
@@ -73,6 +76,8 @@ function detectOnce(scenario: Scenario, from: Checkpoint, rng: Rng, rounds: numb
   const killTick = from.coordinator.now + delayRounds * ticksPerRound + rng.below(ticksPerRound)
   const actions = [...scenario.actions, { at: killTick, kind: 'kill', node: victim }]
   const cluster = watchCluster({ ...scenario, seed: rng.next(), actions }, { from, member: victim })
+  cluster.run(killTick)
+  if (cluster.falsePositives() > 0 || holdsVerdict(cluster) || !isBelievedByAll(cluster, victim)) return null
   return detectionOf(runUntilDetected(cluster, scenario, killTick, victim, rounds), killTick, scenario)
 }
 
@@ -147,8 +152,13 @@ export function declaresDead(scenario: Scenario): boolean {
 }
 
 /** Returns the nodes that can detect the failure: all others that believe the victim live. */
-export function believersOf(engine: Pick<FastEngine, 'hosts'>, victim: number): number[] {
+function believersOf(engine: Pick<FastEngine, 'hosts'>, victim: number): number[] {
   return engine.hosts.flatMap((host, node) =>
     node !== victim && host?.summarize(victim).belief === LIVE ? [node] : [],
   )
+}
+
+/** Whether every running node believes a member live. */
+export function isBelievedByAll({ hosts }: Pick<FastEngine, 'hosts'>, member: number): boolean {
+  return hosts.every((host) => !host || host.summarize(member).belief === LIVE)
 }

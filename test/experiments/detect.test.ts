@@ -7,8 +7,10 @@ import { cli } from '../support/cli.ts'
 
 const detect = async (line: string): Promise<DetectReport> => {
   const { stdout, stderr } = await cli(`detect ${line}`)
-  expect(stderr).toBe('')
-  return JSON.parse(stdout) as DetectReport
+  const report = JSON.parse(stdout) as DetectReport
+  const warning = `^warning: The times leave out ${report.unhealthy} of ${report.trials} trials[^\\n]*$`
+  expect(stderr).toMatch(new RegExp(report.unhealthy > 0 ? warning : '^$'))
+  return report
 }
 const within = (found: number | undefined, wanted: number, percent: number): void => {
   expect(found).toBeGreaterThan(wanted * (1 - percent / 100))
@@ -106,6 +108,7 @@ describe('the detect experiment', () => {
         expect(report.firstSuspicion === null, name).toBe(!notices)
         // If a protocol only suspects, a failure is detected once all suspect it. The rumour protocol detects
         // nothing.
+        expect(report.unhealthy, name).toBe(0)
         expect(report.unfinished, name).toBe(notices ? 0 : 2)
         expect(report.messagesPerNodePeriod.sent, name).toBeGreaterThanOrEqual(notices ? 1 : 0)
       }
@@ -134,6 +137,43 @@ describe('the detect experiment', () => {
     // Without suspicion, a member has no chance to refute.
     const rash = await detect(`${line} --loss 20 --param indirectChecks=0 --param suspicion=false`)
     expect(rash.falseDeathsPerNodeHour).toBeGreaterThan(100)
+  })
+
+  test.each([
+    ['a timeout that is too short', '--nodes 32 --param tFailMs=1500'],
+    ['verdicts that come and go in each round', '--protocol all-to-all --nodes 4 --param tFailMs=200'],
+    ['members that never learn of each other', '--nodes 4 --param tFailMs=1'],
+  ])('reports no detection time for a cluster with %s', async (_, line) => {
+    expect(await detect(`${line} --trials 5 --quiet-rounds 1`)).toMatchObject({
+      unhealthy: 5,
+      unfinished: 0,
+      firstDetected: null,
+      firstSuspicion: null,
+      firstDetection: null,
+      allDetected: null,
+    })
+  })
+
+  test('measures the healthy trials of a cluster that has occasional false positives', async () => {
+    const { unhealthy, allDetected } = await detect('--trials 20 --quiet-rounds 1 --param tFailMs=2250')
+    expect(unhealthy).toBeGreaterThan(0)
+    expect(unhealthy).toBeLessThan(20)
+    expect(allDetected?.mean).toBeGreaterThan(8)
+  })
+
+  test('counts the false positives that remain from the warm-up', async () => {
+    const report = await detect('--nodes 24 --trials 1 --quiet-rounds 1 --param tFailMs=500')
+    // More than half of a node's entries are wrong, although few of them change in one round.
+    const halfOfEntries = (23 / 2) * (3600 / 0.25)
+    expect(report.falsePositivesPerNodeHour).toBeGreaterThan(halfOfEntries)
+    expect(report.falseAlarmsPerNodeHour).toBeGreaterThan(halfOfEntries)
+    expect(report.falseDeathsPerNodeHour).toBeGreaterThan(halfOfEntries)
+  })
+
+  test('waits for a long timeout, unless --rounds limits it', async () => {
+    const line = '--nodes 3 --trials 1 --quiet-rounds 1 --param tFailMs=60000'
+    expect((await detect(line)).unfinished).toBe(0)
+    expect((await detect(`${line} --rounds 200`)).unfinished).toBe(1)
   })
 
   test('is deterministic and depends on the seed', async () => {

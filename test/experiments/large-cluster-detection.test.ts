@@ -37,10 +37,22 @@ test('every failure in a large-cluster trial is detected', () => {
   expect(quiet.messages).toEqual({ sent: 2, received: 2 })
 })
 
-slowTest('a node that already believed the victim dead does not count as detecting it', () => {
+slowTest('a cluster whose halves presume each other dead gives no trial', () => {
   const halves = crowdOf(16, 'paper', [{ at: 0, kind: 'partition', members: '0-7' }])
-  const { found } = detectInLargeCluster(halves, { trials: 2, rounds: 60, quietRounds: 1 })
-  for (const { firstSuspicion, firstDead } of found) expect(firstSuspicion).toBeLessThan(firstDead ?? 0)
+  expect(detectInLargeCluster(halves, { trials: 2, rounds: 60, quietRounds: 1 }).found).toEqual([])
+})
+
+test('a timeout that is too short for the size gives no trial, and a sufficient one no early detection', () => {
+  const trialsWith = (tFailMs: number) =>
+    detectInLargeCluster(scenarioOf({ nodes: 128, params: { tFailMs } }), {
+      trials: 4,
+      rounds: 100,
+      quietRounds: 1,
+    }).found
+  expect(trialsWith(2500)).toEqual([])
+  const found = trialsWith(10_000)
+  expect(found).toHaveLength(4)
+  for (const { firstDetected } of found) expect(firstDetected).toBeGreaterThan(30)
 })
 
 // Spreading a death costs memberlist many messages, so its cluster is smaller.

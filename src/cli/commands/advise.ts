@@ -69,9 +69,7 @@ export function adviseCommand(context: Context): Command {
       ),
     )
     .addOption(condition('nodes', 'cluster size'))
-    .addOption(
-      lossOption({ default: DEFAULT_QUESTION.loss, maximum: CONDITION_RANGES.loss.maximum }),
-    )
+    .addOption(lossOption({ default: DEFAULT_QUESTION.loss, maximum: CONDITION_RANGES.loss.maximum }))
     .addOption(condition('latencyMs', 'one-way latency'))
     .addOption(condition('regionMs', 'latency between two regions (0: one region)'))
     .addOption(condition('pauseMs', 'longest pause of a process'))

@@ -2,20 +2,29 @@
 import { Command, Option } from 'commander'
 import { MAX_COPIED_NODES } from '../../experiments/cluster.ts'
 import { type DetectOptions, detect, NETWORK } from '../../experiments/detect.ts'
+import { DEFAULT_ROUNDS } from '../../experiments/run-length.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
-import { choice, type Params, readParams } from '../../sim/core/parameters/parameter.ts'
+import { choice, type Params } from '../../sim/core/parameters/parameter.ts'
 import { type Declaration, findProtocol } from '../../sim/core/protocol.ts'
-import { type NamedPreset, presetsOf } from '../../sim/core/scenario-variation.ts'
+import { presetsOf } from '../../sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { timestamps } from '../../sim/protocols/timestamps.ts'
 import type { Context } from '../context.ts'
 import { CliError, unwrap } from '../errors.ts'
 import { lossOption } from '../loss-option.ts'
-import { countOption, nodesOption, optionFor, parseValue, seedOption, trialsOption } from '../options.ts'
+import {
+  countOption,
+  nodesOption,
+  optionalCountOption,
+  optionFor,
+  parseValue,
+  seedOption,
+  trialsOption,
+} from '../options.ts'
 import { examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
 
-interface Options extends Omit<DetectOptions, 'protocol' | 'params'> {
+interface Options extends Omit<DetectOptions, 'protocol' | 'preset' | 'params'> {
   readonly protocol: string
   readonly preset?: string
   readonly param?: readonly string[]
@@ -38,7 +47,13 @@ export function detectCommand(context: Context): Command {
     .addOption(nodesOption())
     .addOption(trialsOption(100))
     .addOption(seedOption())
-    .addOption(countOption('rounds', 'rounds before a trial times out', { default: 200, maximum: 100_000 }))
+    .addOption(
+      optionalCountOption(
+        'rounds',
+        `rounds before a trial times out (by default ${DEFAULT_ROUNDS}, or enough for the timeouts)`,
+        100_000,
+      ),
+    )
     .addOption(
       countOption(
         'quietRounds',
@@ -62,21 +77,17 @@ export function detectCommand(context: Context): Command {
       const protocol = preset?.protocol ?? findProtocol(options, LOCAL_REGISTRY)
       if (protocol.name !== options.protocol && command.getOptionValueSource('protocol') === 'cli')
         throw new CliError(`The preset ${named} belongs to ${protocol.name}, not to ${options.protocol}.`)
-      const given = Object.fromEntries(param.map((setting) => parseParam(protocol, setting)))
-      const params = { ...(preset && presetParams(preset)), ...given }
+      const params = Object.fromEntries(param.map((setting) => parseParam(protocol, setting)))
       const result = await withProgress(context, (onProgress) =>
-        detect({ ...options, protocol, params }, onProgress),
+        detect({ ...options, protocol, preset: preset?.params, params }, onProgress),
       )
-      printReport(context, unwrap(result))
+      const report = unwrap(result)
+      printReport(context, report)
+      if (report.unhealthy > 0)
+        context.stderr(
+          `warning: The times leave out ${report.unhealthy} of ${report.trials} trials, in which the cluster was not healthy before the kill: it had a false positive, or had not converged. Try a longer timeout or less loss.\n`,
+        )
     })
-}
-
-/** A preset keeps its network and the mechanisms that a measurement otherwise switches off, as it does in a file. */
-function presetParams({ protocol, params }: NamedPreset): Params {
-  const all: Params = unwrap(readParams(parametersOf(protocol), params))
-  const replaced = { ...NETWORK, ...protocol.measured }
-  const kept = Object.entries(all).filter(([name]) => Object.hasOwn(replaced, name))
-  return { ...Object.fromEntries(kept), ...params }
 }
 
 function parseParam(protocol: Declaration, setting: string): [string, unknown] {
@@ -105,6 +116,10 @@ count as the playground does: a member is given up when it is marked stale,
 declared dead or removed. "Suspicion" and "alarms" also count suspects, and
 "dead" and "deaths" leave stale members out. firstDetection is the first
 suspicion in whole periods, as the SWIM paper counts: 1 is the first.
+
+A trial counts only if the cluster is healthy before the kill: every node
+believes the victim live, and no running member is presumed dead. "unhealthy"
+counts the other trials.
 
 Above ${MAX_COPIED_NODES} nodes, timestamps and SWIM kill several nodes in one run (at most
 0.1% per period), sample once per period and count no false positives. SWIM's
