@@ -51,12 +51,11 @@ export function seedOption(): Option {
   return countOption('seed', 'random seed', { default: 1, minimum: 0, maximum: 4294967295 })
 }
 
-export function tfailOption(): Option {
-  return optionalCountOption(
-    'tfailRounds',
-    "T_fail in rounds (by default the protocol's, for this size)",
-    100_000,
-  )
+export function tfailOption(defaultValue?: number): Option {
+  const description = defaultValue
+    ? 'T_fail in rounds'
+    : "T_fail in rounds (by default the protocol's, for this size)"
+  return optionalCountOption('tfailRounds', description, 100_000).default(defaultValue)
 }
 
 /**

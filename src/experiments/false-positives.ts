@@ -4,7 +4,6 @@
  */
 
 import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../sim/core/members/false-positive.ts'
-import type { Params } from '../sim/core/parameters/parameter.ts'
 import { ok, type Result } from '../sim/core/result.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import { createLargeClusterEngine } from '../sim/engine/fast/large-cluster.ts'
@@ -37,30 +36,28 @@ const NEVER_MS = 2_000_000_000
  */
 export function measureStaleness(
   nodes: number,
-  tfailRounds: number | undefined,
+  tfailRounds: number,
   rounds: number,
   seed: number,
   loss = 0,
   onProgress?: OnProgress,
 ): Result<StaleReport> {
-  const timeout: Params = tfailRounds === undefined ? {} : { tFailMs: tfailRounds * ROUND_MS }
-  const params = { roundMs: ROUND_MS, ticksPerRound: TICKS_PER_ROUND, tCleanupMs: NEVER_MS, ...timeout }
+  const tFailMs = tfailRounds * ROUND_MS
+  const params = { roundMs: ROUND_MS, ticksPerRound: TICKS_PER_ROUND, tFailMs, tCleanupMs: NEVER_MS }
   const actions = loss > 0 ? [{ at: 0, kind: 'loss', percent: loss }] : []
   const scenario = quietScenario(nodes, seed, params, actions)
   if (!scenario.ok) return scenario
   const pairs = nodes * (nodes - 1) * rounds
   const share = rounded(countStale(scenario.value, rounds, onProgress) / pairs)
-  return ok({ nodes, tfailRounds: timeoutRoundsOf(scenario.value), rounds, seed, loss, share })
+  return ok({ nodes, tfailRounds, rounds, seed, loss, share })
 }
 
 /** Returns the T_fail, in rounds, of a timestamps scenario that gives only its size. */
 export function defaultTimeoutRounds(nodes: number): Result<number> {
   const scenario = readScenario({ protocol: timestamps.name, nodes }, LOCAL_REGISTRY)
-  return scenario.ok ? ok(timeoutRoundsOf(scenario.value)) : scenario
-}
-
-function timeoutRoundsOf({ params }: Scenario): number {
-  return Number(params.tFailMs) / params.roundMs
+  if (!scenario.ok) return scenario
+  const { tFailMs, roundMs } = scenario.value.params
+  return ok(Number(tFailMs) / roundMs)
 }
 
 function countStale(scenario: Scenario, rounds: number, onProgress?: OnProgress): number {

@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
 import { cli } from '../support/cli.ts'
-import { scenarioOf } from '../support/play.ts'
 
-const reportOf = async (line: string) => JSON.parse((await cli(line)).stdout)
-const defaultMs = (nodes: number, params = {}) => Number(scenarioOf({ nodes, params }).params.tFailMs)
+const reportOf = async (line, options?) => JSON.parse((await cli(line, options)).stdout)
 
-test.each([12, 64])('the commands give %i nodes the timeout that a scenario would get', async (nodes) => {
-  const detect = await reportOf(`detect --nodes ${nodes} --trials 1 --quiet-rounds 1`)
-  expect(detect.params.tFailMs).toBe(defaultMs(nodes))
-  const stale = await reportOf(`stale --nodes ${nodes} --rounds 1`)
-  expect(stale.tfailRounds).toBe(defaultMs(nodes, { roundMs: 1000 }) / 1000)
-  expect((await reportOf(`mistake --nodes ${nodes}`)).tfailRounds).toBe(defaultMs(nodes) / 250)
+test.each([
+  [12, 5000],
+  [64, 6000],
+])('the commands give %i nodes a timeout of %i ms, and report it', async (nodes, tFailMs) => {
+  const stdin = JSON.stringify({ nodes })
+  for (const line of [
+    `detect --nodes ${nodes} --trials 1 --quiet-rounds 1`,
+    'run - --rounds 1',
+    'run - --rounds 1 --no-trace',
+  ])
+    expect((await reportOf(line, { stdin })).params.tFailMs).toBe(tFailMs)
+  expect((await reportOf(`mistake --nodes ${nodes}`)).tfailRounds).toBe(tFailMs / 250)
 })

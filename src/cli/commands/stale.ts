@@ -8,14 +8,14 @@ import { countOption, nodesOption, seedOption, tfailOption } from '../options.ts
 import { examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
 
-type Options = Record<'nodes' | 'rounds' | 'seed' | 'loss', number> & { tfailRounds?: number }
+type Options = Record<'nodes' | 'tfailRounds' | 'rounds' | 'seed' | 'loss', number>
 
 export function staleCommand(context: Context): Command {
   return new Command('stale')
     .summary('measure how often healthy members look stale')
     .description('Measure the share of (observer, member) pairs marked stale although no node has failed.')
     .addOption(nodesOption())
-    .addOption(tfailOption())
+    .addOption(tfailOption(5))
     .addOption(countOption('rounds', 'rounds to measure', { default: 2000, maximum: 1_000_000 }))
     .addOption(seedOption())
     .addOption(lossOption())
