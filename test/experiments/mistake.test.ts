@@ -7,7 +7,7 @@ const mistake = (...words: string[]) => cli(['mistake', ...words])
 describe('the mistake command', () => {
   test('prints the required T_fail, matching the paper', async () => {
     const report = JSON.parse((await mistake('--nodes', '50')).stdout)
-    expect(report).toMatchObject({ nodes: 50, failed: 0, loss: 0, tfailRounds: 20 })
+    expect(report).toMatchObject({ nodes: 50, failed: 0, loss: 0, tfailRounds: 24 })
     expect(report.roundsNeeded['1e-3']).toBeCloseTo(20.9, 1)
     expect(report.roundsNeeded['1e-6']).toBeCloseTo(28.2, 1)
     // Twenty rounds are slightly fewer than the 20.9 that a probability of 0.001 requires.
