@@ -103,12 +103,14 @@ test('a setting that the playground has too, or that follows a stated one, is le
 })
 
 test('an experiment says which cells a setting belongs to, and leaves a preset’s settings to its name', () => {
-  const stated = (name, values) =>
+  const stated = (name, values, params = {}) =>
     describeConditions(
-      planOf({ measure: 'calm', scenario: { protocol: 'swim' }, across: { name, values } }),
+      planOf({ measure: 'calm', scenario: { protocol: 'swim', params }, across: { name, values } }),
       registry,
       en,
     )
-  expect(stated('protocol', ['swim', 'timestamps'])).toContain(' · timestamps (Ticks per round: 20')
+  const protocols = stated('protocol', ['swim', 'timestamps'], { indirectChecks: 0 })
+  expect(protocols).toContain(` · SWIM (${en.parameters.indirectChecks.label}: 0)`)
+  expect(protocols).toContain(' · Ticks per round: 20')
   expect(stated('preset', ['consul', 'nomad'])).not.toContain(en.parameters.dialect.label)
 })

@@ -138,16 +138,19 @@ function describeChanges(
       const timeout = describeTimeout(cell.scenario, registry, messages)
       return changesOf(cell.scenario)
         .filter(({ name }) => !shown.includes(name) && (name !== timeout?.name || timeout.isDerived))
-        .map((parameter) => ({ cell, text: describeField(parameter, cell.scenario, registry, messages) }))
+        .map((parameter) => ({
+          cell,
+          name: parameter.name,
+          text: describeField(parameter, cell.scenario, registry, messages),
+        }))
     })
   })
+  // A value may be one protocol's default and a change for the others. It then holds for all cells.
+  const isCommon = ({ name }: { readonly name: string }): boolean =>
+    new Set(cells.map(({ scenario }) => scenario.params[name])).size === 1
   const facts = groups(changes, ({ text }) => text).map(([text, alike]) => ({
     text,
-    scope: cellsLabel(
-      plan,
-      alike.map(({ cell }) => cell),
-      messages,
-    ),
+    scope: cellsLabel(plan, alike.every(isCommon) ? cells : alike.map(({ cell }) => cell), messages),
   }))
   return groups(facts, ({ scope }) => scope).map(([scope, alike]) => {
     const texts = alike.map(({ text }) => text).join(' · ')
