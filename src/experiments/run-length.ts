@@ -13,8 +13,8 @@ export const MAX_ROUNDS = 1_000_000
 
 /** Time for a failure to be noticed and for the verdict to spread, on top of the timeouts. */
 const SPREAD_ROUNDS = 40
-/** A longer timeout is a way to write "never", so no run waits for it. */
-const MAX_TIMEOUT_ROUNDS = 100_000
+/** A longer timeout or fault is a way to write "for ever", so no run waits for its end. */
+const MAX_WAIT_ROUNDS = 10_000
 
 /** Returns the length of a run that shows the result of the last action, and of the end of the last timed fault. */
 export function defaultRounds(scenario: Scenario, registry: Registry): number {
@@ -33,7 +33,7 @@ export function lastEventRound(scenario: Scenario, registry: Registry): number |
 export function reactionRounds(scenario: Scenario, registry: Registry): number {
   const timeouts = timeoutsMsOf(scenario, registry)
     .map((ms) => Math.ceil(ms / scenario.params.roundMs))
-    .filter((rounds) => rounds <= MAX_TIMEOUT_ROUNDS)
+    .filter((rounds) => rounds <= MAX_WAIT_ROUNDS)
   return Math.max(0, ...timeouts) + Math.max(SPREAD_ROUNDS, safeTimeoutRounds(scenario))
 }
 
@@ -80,6 +80,7 @@ function eventsOf(scenario: Scenario, { faults }: Registry): { name: string; rou
     .activeFaults.filter(
       ({ action, from, until }) => until > from && until < NEVER && until === from + Number(action.forTicks),
     )
+    .filter(({ from, until }) => until - from <= MAX_WAIT_ROUNDS * scenario.params.ticksPerRound)
     .map(({ action, until }) => ({ name: `end of ${nameOf(action)}`, tick: until }))
   return [...starts, ...ends]
     .sort((a, b) => a.tick - b.tick)

@@ -50,6 +50,7 @@ test('a run goes past the end of a timed fault, unless an action ends it earlier
 
 test.each([
   ['steady loss', { params: { tFailMs: 100_000 }, actions: [{ at: 0, kind: 'loss', percent: 5 }] }],
+  ['a pause that never ends', { actions: [{ at: 200, kind: 'freeze', node: 3, forTicks: 999_999 }] }],
   ['a cleanup that never comes', { params: { tCleanupMs: 2_000_000_000 }, actions: [kill(200)] }],
 ])('%s does not make a run longer', async (_, scenario) => {
   expect((await run(scenario)).rounds).toBe(200)

@@ -85,7 +85,7 @@ export function detectCommand(context: Context): Command {
       printReport(context, report)
       if (report.unhealthy > 0)
         context.stderr(
-          `warning: The times leave out ${report.unhealthy} of ${report.trials} trials, in which the cluster was not healthy before the kill: it had a false positive, or had not converged. Try a longer timeout or less loss.\n`,
+          `warning: The times leave out ${report.unhealthy} of ${report.trials} trials, in which the cluster was not healthy before the kill: a running member was presumed dead, or the victim was suspected or not yet known. Try less loss or a longer timeout.\n`,
         )
     })
 }
