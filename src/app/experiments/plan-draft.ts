@@ -8,6 +8,7 @@ import type { Measure } from '../../experiments/sweep/measure.ts'
 import { measuresFor } from '../../experiments/sweep/measures.ts'
 import type { Axis } from '../../experiments/sweep/plan.ts'
 import { readStoredScenario } from '../../migrations/default-timeouts.ts'
+import { resetsProtocols } from '../../migrations/protocol-axis.ts'
 import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { defaultScenario } from '../../session/default-scenario.ts'
@@ -15,6 +16,7 @@ import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
 import { steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
 import { TOPOLOGY } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { checkSupported, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
@@ -171,7 +173,23 @@ export function withAxis(
   registry: Registry,
 ): PlanDraft {
   const old = draft[key]
-  return { ...(old ? withoutVarying(draft, old, registry) : draft), [key]: axis }
+  const rest = old ? withoutVarying(draft, old, registry) : draft
+  const addsProtocols = axis?.name === PROTOCOL && old?.name !== PROTOCOL
+  return {
+    ...(addsProtocols && resetsProtocols(rest.rules) ? inCurrentEdition(rest, registry) : rest),
+    [key]: axis,
+  }
+}
+
+/** Writes out the defaults that a plan's edition gave its clusters, and names the current edition instead. */
+function inCurrentEdition(draft: PlanDraft, registry: Registry): PlanDraft {
+  const current = (cluster: RawScenario): RawScenario => {
+    const read = readStoredScenario(cluster, registry, draft.rules)
+    return read.ok ? { ...withoutDefaults(read.value, registry) } : cluster
+  }
+  const clusters = Object.entries(draft.clusters ?? {}).map(([name, cluster]) => [name, current(cluster)])
+  const scenario = current(draft.scenario ?? {})
+  return { ...draft, rules: RULES_EDITION, scenario, clusters: Object.fromEntries(clusters) }
 }
 
 /** Keeps what only the axis says: its single value, or the first of its clusters. */

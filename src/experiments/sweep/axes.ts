@@ -5,7 +5,9 @@ import { resetsProtocols } from '../../migrations/protocol-axis.ts'
 import { translateAction } from '../../session/comparison/comparison.ts'
 import { NETWORK, paramsForProtocol, pickParams } from '../../session/rerun/other-protocol.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
-import { LATENCY } from '../../sim/core/parameters/cluster-parameters.ts'
+import { LATENCY, parametersOf, TOPOLOGY } from '../../sim/core/parameters/cluster-parameters.ts'
+import { hasGrowingDefault } from '../../sim/core/parameters/timeouts.ts'
+import { findProtocol } from '../../sim/core/protocol.ts'
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
 import { isRecord, type Registry, readScenario } from '../../sim/core/scenario.ts'
 import {
@@ -59,23 +61,25 @@ export function applyAxes(
   const protocol = settings.findLast(({ name }) => name === 'protocol')
   if (!protocol || resetsProtocols(rules)) return ok(withValues(written, settings))
   const others = settings.filter(({ name }) => name !== protocol.name)
-  return ok(withProtocol(written, String(protocol.value), others, registry))
+  return ok(protocolCell(written, String(protocol.value), others, registry))
 }
 
 /**
  * The cluster's own protocol keeps its settings. Any other gets those with which it would race against it in the
  * playground: the menu's for this size, with the cluster's round and network. The other axis then applies to either.
  */
-function withProtocol(
+function protocolCell(
   cluster: RawScenario,
   protocol: string,
   settings: readonly Variation[],
   registry: Registry,
 ): RawScenario {
   if (protocol === ownProtocolOf(cluster, registry)) return withValues(cluster, settings)
+  const own = registry.protocols.find(({ name }) => name === cluster.protocol) ?? registry.protocols[0]
+  const network = NETWORK.filter((name) => own && parametersOf(own).some((one) => one.name === name))
   const shared = withValues(
     cluster,
-    settings.filter(({ name }) => [...OUTSIDE_PARAMS, ...NETWORK].includes(name)),
+    settings.filter(({ name }) => [...OUTSIDE_PARAMS, ...network].includes(name)),
   )
   const base = readStoredScenario(shared, registry)
   // The cell's reader reports the error, with its place in the file.
@@ -94,10 +98,15 @@ function withProtocol(
   const actions = base.value.actions.flatMap(
     (action) => translateAction(action, base.value, read.value, registry) ?? [],
   )
-  return withValues(
-    { ...bare, actions },
-    settings.filter(({ name }) => !OUTSIDE_PARAMS.includes(name)),
+  const changes = settings.filter(
+    ({ name, value }) => !OUTSIDE_PARAMS.includes(name) && value !== read.value.params[name],
   )
+  // The menu's timeout is too short for another exchange or topology, so it is then left to its default.
+  const isSlower = changes.some(({ name }) => name === 'exchange' || name === TOPOLOGY.name)
+  const { parameters } = findProtocol(read.value, registry)
+  const dropped = isSlower ? parameters.filter(hasGrowingDefault).map(({ name }) => name) : []
+  const kept = Object.fromEntries(Object.entries(params).filter(([name]) => !dropped.includes(name)))
+  return withValues({ ...bare, params: kept, actions }, changes)
 }
 
 /** A cluster that neither names a protocol nor sets any parameter of the default one has no protocol of its own. */

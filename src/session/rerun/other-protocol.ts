@@ -83,16 +83,20 @@ function onNetworkOf(base: Scenario, own: Scenario, menu: Scenario, registry: Re
 
 /** Returns the timeout that suits another round or topology; none if these stay, or if the user has set it. */
 function timeoutFor(network: Params, own: Scenario, menu: Scenario, registry: Registry): Params {
-  const { mainParameter, parameters, paramsForSize } = findProtocol(own, registry)
+  const { mainParameter, parameters, paramsForSize, scalesWithRound = [] } = findProtocol(own, registry)
   const { nodes, params } = own
   const moved = { ...params, ...network }
   if (moved.roundMs === params.roundMs && moved.topology === params.topology) return {}
-  if (paramsForSize) return isChosenByUser(own, registry) ? {} : paramsForSize(nodes, moved)
-  const main = parameters.find(({ name }) => name === mainParameter?.(params, nodes).name)
-  if (main?.kind !== 'number' || main.unit !== 'ms') return {}
-  const ms = Number(menu.params[main.name])
-  const scaled = Math.round((ms * moved.roundMs) / menu.params.roundMs)
-  return params[main.name] === ms
-    ? { [main.name]: Math.min(Math.max(scaled, main.minimum), main.maximum) }
-    : {}
+  const names = paramsForSize ? scalesWithRound : [...scalesWithRound, mainParameter?.(params, nodes).name]
+  const scaled = parameters.flatMap((parameter) => {
+    const { name } = parameter
+    if (parameter.kind !== 'number' || parameter.unit !== 'ms') return []
+    if (!names.includes(name) || params[name] !== menu.params[name]) return []
+    const ms = Math.round((Number(params[name]) * moved.roundMs) / menu.params.roundMs)
+    return [[name, Math.min(Math.max(ms, parameter.minimum), parameter.maximum)]]
+  })
+  return {
+    ...Object.fromEntries(scaled),
+    ...(!isChosenByUser(own, registry) && paramsForSize?.(nodes, moved)),
+  }
 }

@@ -87,6 +87,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly demonstrated?: Params
   /** Values to start with that depend on the cluster's size. They follow it until the user changes one. */
   paramsForSize?(nodes: number, params: SettingsOf<Parameters>): Params
+  /** Durations, besides the main parameter, that keep their length in rounds in a race with another round. */
+  readonly scalesWithRound?: readonly string[]
   /** Named sets of parameter values. */
   readonly presets?: readonly Preset[]
   /**

@@ -29,8 +29,7 @@ import { pickSome } from '../core/math/rng.ts'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/members/belief.ts'
 import { MEMBER_LIST } from '../core/members/holding.ts'
 import { gossipCandidates } from '../core/network/candidates.ts'
-import { ROUND_MS } from '../core/parameters/cluster-parameters.ts'
-import { before, defaultOf, type Params } from '../core/parameters/parameter.ts'
+import { before, type Params } from '../core/parameters/parameter.ts'
 import { doublings } from '../core/parameters/timeouts.ts'
 import type { Declaration, Message, Outgoing, Preset, Protocol } from '../core/protocol.ts'
 import { stampEntries } from '../core/records/round-details.ts'
@@ -106,22 +105,15 @@ const REAL_NAMES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 }
 
-/**
- * With Pekko's acceptable pause of 3 s, no threshold is too low. But gossip has more long gaps than a normal
- * distribution, and above 16 nodes there are enough pairs for one to occur. So short a pause relies on the first
- * estimate and the minimum deviation, which must therefore stretch with a longer round.
- */
-function menuTimes(nodes: number, { form, roundMs }: PhiEnv['params']): Params {
-  const pauseMs = Math.max(0, doublings(nodes) - 4) * roundMs
-  if (form !== 'pekko' || roundMs <= defaultOf(ROUND_MS, {})) return { pauseMs }
-  return { pauseMs, estimateMs: 4 * roundMs, minSdMs: Math.ceil(0.4 * roundMs) }
-}
-
 export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   name: 'phi',
   parameters: PHI_SETTINGS,
   mainParameter: () => ({ name: 'threshold', minimum: 1, maximum: 16, step: 1 }),
-  paramsForSize: menuTimes,
+  // With Pekko's acceptable pause of 3 s, no threshold is too low. But gossip has more long gaps than a normal
+  // distribution, and above 16 nodes there are enough pairs for one to occur.
+  paramsForSize: (nodes, { roundMs }) => ({ pauseMs: Math.max(0, doublings(nodes) - 4) * roundMs }),
+  // So short a pause relies on these two.
+  scalesWithRound: ['estimateMs', 'minSdMs'],
   holds: MEMBER_LIST,
   stamp: 'heartbeat',
   beliefs: [LIVE, STALE, REMOVED],

@@ -52,7 +52,8 @@ function steps(values: number[]): number[] {
 slowTest.each([...QUESTIONS, ...EARLIER_QUESTIONS])(
   'the runs support the answer to the question about $name',
   (question) => {
-    const { plan, found } = sweep(JSON.parse(question.text))
+    const edition = EARLIER_QUESTIONS.includes(question) && { rules: 7 }
+    const { plan, found } = sweep({ ...JSON.parse(question.text), ...edition })
     const rows = sweepRows(plan, found, [question.outcome])
     expect(rows.filter(({ happened, trials }) => happened < trials)).toEqual([])
     const means = rows.map(({ mean }) => mean ?? Number.NaN)

@@ -5,7 +5,7 @@ import { sweepRows } from '../../../src/experiments/sweep/table.ts'
 import { changesFor } from '../../../src/model/race/protocol-change.ts'
 import { withSettings } from '../../../src/session/commands/new-cluster.ts'
 import { comparisonScenario, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
-import { menuScenarioOf } from '../../../src/session/rerun/other-protocol.ts'
+import { menuScenarioOf, paramsForProtocol } from '../../../src/session/rerun/other-protocol.ts'
 import { PAGE_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { slowTest } from '../../support/cases.ts'
 import { contentOf, errorOf } from '../../support/files.ts'
@@ -112,4 +112,22 @@ slowTest('no protocol has false positives in a healthy cluster with SWIM’s rou
   const cluster = { protocol: 'swim', params: { roundMs: 1000 } }
   const { plan, found } = sweep({ ...planFor(cluster, DETECTORS, 'nodes', [5, 24]), trials: 1 })
   expect(sweepRows(plan, found, ['falsePositives']).filter(({ mean }) => mean > 0)).toEqual([])
+})
+
+test('another exchange or topology than the menu’s gets a timeout that suits it', () => {
+  const timeoutsOf = (cells) => cells.map(({ params }) => params.tFailMs ?? params.pauseMs)
+  const exchanges = cellsFor({ nodes: 32 }, ['timestamps', 'phi'], 'exchange', ['push', 'push-pull'])
+  expect(timeoutsOf(exchanges)).toEqual([5000, 2500, 3000, 250])
+  const topologies = cellsFor({ ...SWIM, nodes: 32 }, ['timestamps'], 'topology', ['full', 'ring'])
+  expect(timeoutsOf(topologies)).toEqual([2500, 14_500])
+})
+
+test('φ stretches with a longer round, except what the user has set', () => {
+  const base = scenarioOf({ protocol: 'swim' })
+  const phi = scenarioOf({ protocol: 'phi', params: { pauseMs: 0, minSdMs: 50 } })
+  expect(paramsForProtocol(base, 'phi', PAGE_REGISTRY)).toMatchObject({ estimateMs: 4000, minSdMs: 400 })
+  expect(paramsForProtocol(base, 'phi', PAGE_REGISTRY, { phi })).toMatchObject({
+    estimateMs: 4000,
+    minSdMs: 50,
+  })
 })
