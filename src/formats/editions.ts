@@ -17,8 +17,8 @@ import { cleanNumber } from './values.ts'
 /** The last edition in which the φ presets had long ticks. */
 export const FORMER_EDITION = 6
 
-/** The two readings to compare. Editions after these changed default timeouts too, which is no reason to warn. */
-export const TWO_READINGS = [FORMER_EDITION, FIXED_TIMEOUTS_EDITION]
+/** The editions for which a file that names none may have been written. Of its defaults, only the φ presets differ between them. */
+export const EARLIER_EDITIONS = [FORMER_EDITION, FIXED_TIMEOUTS_EDITION]
 
 /** One reading of a scenario. The clean form has the actions in the order of the file. */
 export interface TimedScenario {

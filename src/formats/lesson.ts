@@ -3,7 +3,7 @@
  * go without a question. The texts are never treated as HTML.
  */
 import { withFormerPreset } from '../migrations/comparisons.ts'
-import { FIXED_TIMEOUTS_EDITION } from '../migrations/default-timeouts.ts'
+import { IMPLIED_EDITION } from '../migrations/default-timeouts.ts'
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
 import { FURTHEST_TICK } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
@@ -151,10 +151,10 @@ export function readWrittenLesson(
   const changes = read.flatMap((stop) => stop.changes)
   const changedNumbers = changes.filter(({ isPresetValue }) => !isPresetValue)
   // A preset's latency can change a right answer. Every warning names the same fix, so one about it is enough.
-  warnOfChangedTimes(changedNumbers.length > 0 ? changedNumbers : changes.slice(0, 1), FIXED_TIMEOUTS_EDITION)
+  warnOfChangedTimes(changedNumbers.length > 0 ? changedNumbers : changes.slice(0, 1), IMPLIED_EDITION)
   return {
     lesson: {
-      rules: rules ?? FIXED_TIMEOUTS_EDITION,
+      rules: rules ?? IMPLIED_EDITION,
       version,
       title,
       questions: read.map(({ question }) => question),
@@ -178,7 +178,7 @@ function readQuestion(
   rules: number | undefined,
 ): { question: QuestionJson; scenario: Scenario; changes: ChangedTime[] } {
   const fields = fieldsOf(field, QUESTION_KEYS, OPEN)
-  const edition = rules ?? FIXED_TIMEOUTS_EDITION
+  const edition = rules ?? IMPLIED_EDITION
   const { clean, scenario } = readWrittenScenario(fields.scenario, registry, edition)
   const { params: timeBase, nodes } = scenario
   const maximum = Math.min(FURTHEST_TICK, MAX_ROUNDS * timeBase.ticksPerRound)

@@ -23,11 +23,11 @@ import { customDeclarationOf, readCode } from '../sim/core/user-code/custom-prot
 import { declarationNamed } from '../sim/protocols/registry.ts'
 import {
   changedTimes,
+  EARLIER_EDITIONS,
   FORMER_EDITION,
   readQuietly,
   readRules,
   type TimedScenario,
-  TWO_READINGS,
   warnOfChangedTimes,
 } from './editions.ts'
 import {
@@ -90,7 +90,7 @@ export function readWrittenPlan(field: Field, registry: Registry, rules?: number
 
 /** A plan exists for its figures, so the latency that its presets had in the former edition counts too. */
 function warnOfFormerPlan(field: Field, registry: Registry): void {
-  const [former, current] = TWO_READINGS.map((rules) =>
+  const [former, current] = EARLIER_EDITIONS.map((rules) =>
     readQuietly(field, (quiet) => readPlanIn(rules, quiet, registry)),
   )
   if (!former || !current) return

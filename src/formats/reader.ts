@@ -10,7 +10,7 @@ import { MAX_FILE_LENGTH, type SavedRun } from '../session/share/file.ts'
 import { err, type FileKind, type InputError, type Result } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
-import { readQuietly, readRules, TWO_READINGS } from './editions.ts'
+import { EARLIER_EDITIONS, readQuietly, readRules } from './editions.ts'
 import { decodeText } from './encoding.ts'
 import { attempt, check, childOf, type Field, fieldNamed, Rejection, reject, rootField } from './field.ts'
 import { readWrittenIncident } from './incident.ts'
@@ -166,7 +166,7 @@ function readJson(field: Field, kinds: readonly Kind[], options: Options): Conte
   const { code, values } = read.error
   if (isRecord(field.value) && fieldNamed(field, 'rules').value === undefined) {
     const { value } = field
-    const validEdition = TWO_READINGS.findLast((rules) =>
+    const validEdition = EARLIER_EDITIONS.findLast((rules) =>
       readQuietly({ ...field, value: { ...value, rules } }, (quiet) => readContent(quiet, kinds, options)),
     )
     if (validEdition) throw new Rejection({ code, values: { ...values, validEdition } })

@@ -36,10 +36,10 @@ import {
 import {
   type ChangedTime,
   changedTimes,
+  EARLIER_EDITIONS,
   readQuietly,
   readRules,
   type TimedScenario,
-  TWO_READINGS,
   warnOfChangedTimes,
 } from './editions.ts'
 import {
@@ -86,7 +86,7 @@ export function readFormerScenario(
   registry: Registry,
 ): { scenario: Scenario; changes: ChangedTime[] } | null {
   if (fieldNamed(field, 'preset').value === undefined) return null
-  const [former, current] = TWO_READINGS.map((rules) =>
+  const [former, current] = EARLIER_EDITIONS.map((rules) =>
     readQuietly(field, (quiet) => readWrittenScenario(quiet, registry, rules)),
   )
   if (!former || !current) return null

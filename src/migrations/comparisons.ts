@@ -1,4 +1,5 @@
 /** A stored comparison lists only how its second run differs, so it needs the values that its edition implied. */
+import { startingSize } from '../sim/core/actions/schedule.ts'
 import {
   isRecord,
   type Registry,
@@ -6,13 +7,7 @@ import {
   type Scenario,
   withoutDefaults,
 } from '../sim/core/scenario.ts'
-import {
-  isVariation,
-  presetsOf,
-  type RawScenario,
-  withPreset,
-  withValue,
-} from '../sim/core/scenario-variation.ts'
+import { isVariation, presetsOf, withChanges } from '../sim/core/scenario-variation.ts'
 import { fixedTimeoutsOf, readStoredScenario } from './default-timeouts.ts'
 
 /** A comparison names its preset, so an older one also needs the values that the preset had then. */
@@ -21,7 +16,7 @@ export function withFormerPreset(
   rules: number | undefined,
   { protocols }: Registry,
 ): object {
-  return withChanges(comparison, (changes) =>
+  return extendChanges(comparison, (changes) =>
     changes.flatMap((change, index) => {
       const named = isRecord(change) && change.name === 'preset' && change.value
       const preset = presetsOf(protocols).find(({ name }) => name === named)
@@ -43,22 +38,32 @@ export function withFormerTimeout(
   rules: number,
   registry: Registry,
 ): object {
-  return withChanges(comparison, (changes) => {
-    let second: RawScenario = { ...withoutDefaults({ ...scenario, actions: [] }, registry) }
-    for (const { name, value } of changes.filter(isVariation))
-      second =
-        (name === 'preset' ? withPreset(second, value, registry) : withValue(second, name, value)) ?? second
+  return extendChanges(comparison, (changes) => {
+    const start = withoutDefaults(
+      { ...scenario, nodes: startingSize(scenario, registry.faults), actions: [] },
+      registry,
+    )
+    const varied = withChanges({ ...start }, changes.filter(isVariation), registry)
+    if (!varied.ok) return changes
+    const second = varied.value
     const [stored, today] = [readStoredScenario(second, registry, rules), readScenario(second, registry)]
     if (!stored.ok || !today.ok) return changes
     const changed = Object.entries(fixedTimeoutsOf(second)).filter(
       ([name]) => stored.value.params[name] !== today.value.params[name],
     )
-    return [...changes, ...changed.map(([name, value]) => ({ name, value }))]
+    return [...changes, ...changed.map(([name, value]) => ({ name, value, isMigrated: true }))]
   })
 }
 
+/** Undoes `withFormerTimeout`. */
+export function withoutFormerTimeout(comparison: Readonly<Record<string, unknown>>): object {
+  const { changes } = comparison
+  if (!Array.isArray(changes)) return comparison
+  return { ...comparison, changes: changes.filter((change) => !change?.isMigrated) }
+}
+
 /** Adds to a comparison's changes. The first format of links held a single one. */
-function withChanges(
+function extendChanges(
   comparison: object,
   extend: (changes: readonly unknown[]) => readonly unknown[],
 ): object {

@@ -4,8 +4,11 @@ import type { Result } from '../sim/core/result.ts'
 import { isRecord, type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
 
-/** The last edition with fixed timeouts. A lesson or a run that names no edition is read under it. */
+/** The last edition with fixed timeouts. */
 export const FIXED_TIMEOUTS_EDITION = 8
+
+/** The edition of a lesson file or a hand-made run that names none. It never changes, so that their answers hold. */
+export const IMPLIED_EDITION = FIXED_TIMEOUTS_EDITION
 
 const FIXED_TIMEOUTS = new Map<unknown, Params>([
   ['timestamps', { tFailMs: 5000 }],

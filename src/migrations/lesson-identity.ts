@@ -2,7 +2,9 @@
  * Students' answers are stored under a digest of the lesson's link. A playlist's link is written anew by every release,
  * so whatever an edition adds to it must be left out of that digest, or it would orphan the answers.
  */
+
 import { isRecord } from '../sim/core/scenario.ts'
+import { withoutFormerTimeout } from './comparisons.ts'
 import { FIXED_TIMEOUTS_EDITION, withoutFixedTimeouts } from './default-timeouts.ts'
 
 /** The last rules edition that changes the digest. */
@@ -21,7 +23,12 @@ export function lessonIdentity(lesson: Readonly<Record<string, unknown>>): objec
 }
 
 function stopIdentity(stop: unknown): unknown {
-  return isRecord(stop) && isRecord(stop.scenario)
-    ? { ...stop, scenario: withoutFixedTimeouts(stop.scenario) }
-    : stop
+  if (!isRecord(stop) || !isRecord(stop.scenario)) return stop
+  const { scenario, display } = stop
+  return {
+    ...stop,
+    scenario: withoutFixedTimeouts(scenario),
+    ...(isRecord(display) &&
+      isRecord(display.twin) && { display: { ...display, twin: withoutFormerTimeout(display.twin) } }),
+  }
 }

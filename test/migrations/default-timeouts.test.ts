@@ -1,5 +1,7 @@
 /** What edition 8 stored keeps its timeouts. The JSON file was written by 1.11.0 and must not be regenerated. */
+
 import { expect, test } from 'vitest'
+import { planOfDraft, withAxis } from '../../src/app/experiments/plan-draft.ts'
 import { answersName } from '../../src/app/lessons/course/answered.ts'
 import { customLessonFragment, readCustomLessonFragment } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../src/app/lessons/custom/lesson-address.ts'
@@ -105,4 +107,34 @@ test.each([
   { measure: 'calm', scenario: { protocol: 'phi' }, across: { name: 'roundMs', values: [5000] } },
 ])('%j gets today’s timeout without a warning about the φ presets', (file) => {
   expect(contentOf(file).warnings).toEqual([])
+})
+
+test('a playlist whose comparison needs its old timeout keeps its answers too', () => {
+  const { written } = lessonAt(STORED.lesson.address)
+  const [stop] = written.questions
+  // This is the stop as 1.11.0's editor stored it.
+  const old = {
+    ...stop,
+    scenario: { ...stop.scenario, params: {} },
+    display: STORED.lesson.file.questions[0].display,
+  }
+  const stored = customLessonFragment({ ...written, rules: 8, questions: [old] })
+  expect(answersName('own', customLessonFragment(lessonAt(stored).written))).toBe(answersName('own', stored))
+})
+
+test('a protocol axis that is added to an older plan is today’s, and the cluster keeps its timeout', () => {
+  const draft = {
+    rules: 8,
+    measure: 'calm',
+    scenario: { protocol: 'heartbeats' },
+    across: { name: 'nodes', values: [64] },
+  }
+  const edited = withAxis(
+    draft,
+    'lines',
+    { name: 'protocol', values: ['heartbeats', 'timestamps'] },
+    LOCAL_REGISTRY,
+  )
+  const { cells } = contentOf(JSON.stringify(planOfDraft(edited))).plan
+  expect(cells.map(({ scenario }) => scenario.params.tFailMs)).toEqual([5000, 3000])
 })

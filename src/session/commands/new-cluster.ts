@@ -1,6 +1,6 @@
 /** What another protocol or size opens: a cluster without faults, with that protocol's settings. */
 
-import { absentNodes } from '../../sim/core/actions/schedule.ts'
+import { startingSize } from '../../sim/core/actions/schedule.ts'
 import type { ParameterValue, Params } from '../../sim/core/parameters/parameter.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
 import {
@@ -44,7 +44,7 @@ export function rememberSettings(
 ): ProtocolSettings {
   const { protocol, params } = left
   // Adding a node changes no setting, so they are still those for the size at which the cluster started.
-  const nodes = left.nodes - absentNodes(left.actions, registry.faults).size
+  const nodes = startingSize(left, registry.faults)
   const stored = record[protocol]
   const isUnchanged =
     stored && recordKey(withSettings({ ...left, nodes }, stored, registry).params) === recordKey(params)

@@ -3,8 +3,9 @@
  * run, including later edits, at the same simulated time even if the tick length differs.
  */
 
+import { startingSize } from '../../sim/core/actions/schedule.ts'
 import { isSteady, LOSS } from '../../sim/core/actions/steady-loss.ts'
-import { err, ok, type Result } from '../../sim/core/result.ts'
+import { ok, type Result } from '../../sim/core/result.ts'
 import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import {
   type Action,
@@ -23,8 +24,7 @@ import {
   type RawScenario,
   rescaleAction,
   type Variation,
-  withPreset,
-  withValue,
+  withChanges,
 } from '../../sim/core/scenario-variation.ts'
 import { type ActionEdit, pruneLateJoiners } from '../commands/edit-actions.ts'
 import { subtractActions } from '../equality.ts'
@@ -167,15 +167,19 @@ export function comparisonScenario(
     pruneLateJoiners(scenario, { ...scenario, actions: kept }, registry.faults),
     registry,
   ) as RawScenario
-  let written = compact
-  for (const { name, value } of changes) {
-    const changed = name === PRESET ? withPreset(written, value, registry) : withValue(written, name, value)
-    if (changed === null) return err('not-a-choice', { name, choices: String(value) })
-    written = changed
-  }
-  const bare = readScenario({ ...written, actions: [] }, registry)
+  // Another protocol or preset gets the default timeout for the starting size, so that adding a node changes nothing.
+  const written = withChanges(
+    { ...compact, nodes: startingSize(scenario, registry.faults) },
+    changes,
+    registry,
+  )
+  if (!written.ok) return written
+  const start = readScenario({ ...written.value, actions: [] }, registry)
+  if (!start.ok) return start
+  const isResized = changes.some(({ name }) => name === 'nodes')
+  const bare = isResized ? start : readScenario({ ...start.value, nodes: compact.nodes }, registry)
   if (!bare.ok) return bare
-  const actions = (written.actions ?? []) as readonly unknown[]
+  const actions = (written.value.actions ?? []) as readonly unknown[]
   const moved = actions.flatMap((raw) => translateAction(raw, scenario, bare.value, registry) ?? [])
   return ok(
     [...moved, ...also].reduce((second, action) => withActionIfValid(second, action, registry), bare.value),
@@ -228,15 +232,18 @@ export function differenceOf(scenario: Scenario, second: Scenario, registry: Reg
   const { protocol, seed, nodes, params } = second
   const actionDiff = diffActions(scenario, second, second.actions, registry)
   let found: Difference = { changes: [], ...actionDiff }
-  for (const [name, value] of Object.entries({ protocol, seed, nodes, ...params })) {
+  const settings = Object.entries({ protocol, seed, nodes, ...params })
+  // A timeout's default follows settings that come after it, so it is checked again once they have changed.
+  for (const [name, value] of [...settings, ...settings]) {
     const near = comparisonScenario(scenario, found, registry)
     const now = near.ok && { ...near.value, ...near.value.params }[name]
-    if (now !== value) found = { ...found, changes: [...found.changes, { name, value }] }
+    const isListed = found.changes.some((change) => change.name === name)
+    if (now !== value && !isListed) found = { ...found, changes: [...found.changes, { name, value }] }
   }
   const made = comparisonScenario(scenario, found, registry)
   if (made.ok && sameScenario(made.value, second)) return found
   // If that does not reproduce the comparison run, as when actions are in another order, list everything.
-  const all = Object.entries({ protocol, seed, nodes, ...params }).map(([name, value]) => ({ name, value }))
+  const all = settings.map(([name, value]) => ({ name, value }))
   return { changes: all, without: scenario.actions, also: second.actions }
 }
 

@@ -6,7 +6,7 @@
 
 import { withFormerPreset, withFormerTimeout } from '../../migrations/comparisons.ts'
 import { mayDifferSince } from '../../migrations/corrections.ts'
-import { FIXED_TIMEOUTS_EDITION, readStoredScenario } from '../../migrations/default-timeouts.ts'
+import { IMPLIED_EDITION, readStoredScenario } from '../../migrations/default-timeouts.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
@@ -226,7 +226,7 @@ function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result
 export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   const given = raw as Partial<Record<keyof SharedRun, unknown>>
   const { tick: wanted = 0, speed, digest } = given
-  const rules = editionIn(given) ?? FIXED_TIMEOUTS_EDITION
+  const rules = editionIn(given) ?? IMPLIED_EDITION
   const read = readStoredScenario(given.scenario, registry, rules)
   if (!read.ok) return read
   const scenario = read.value

@@ -5,6 +5,7 @@ import { LOSS, withLoss } from './actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS } from './parameters/cluster-parameters.ts'
 import type { ParameterValue, Params } from './parameters/parameter.ts'
 import type { Declaration, Preset } from './protocol.ts'
+import { err, ok, type Result } from './result.ts'
 import { isRecord, type Registry } from './scenario.ts'
 
 /** The one setting in which two runs differ. */
@@ -88,6 +89,21 @@ export function withPreset(
   const protocol = protocols.find(({ name }) => name === (scenario.protocol ?? protocols[0]?.name))
   const found = protocol?.presets?.find(({ name }) => name === preset)
   return found ? { ...scenario, params: presetParams(found, scenario.rules) } : null
+}
+
+/** Applies changes in order, of which `preset` sets all parameters. Fails if the protocol has no such preset. */
+export function withChanges(
+  scenario: RawScenario,
+  changes: readonly Variation[],
+  registry: Registry,
+): Result<RawScenario> {
+  let written = scenario
+  for (const { name, value } of changes) {
+    const changed = name === 'preset' ? withPreset(written, value, registry) : withValue(written, name, value)
+    if (changed === null) return err('not-a-choice', { name, choices: String(value) })
+    written = changed
+  }
+  return ok(written)
 }
 
 /** Returns the action with all its tick values multiplied by `scale`. */

@@ -1,8 +1,14 @@
 /** The timeout that a scenario gets if it sets none. */
+
 import { describe, expect, test } from 'vitest'
 import { watchCluster } from '../../../src/experiments/watched-cluster.ts'
 import { createSimulation, simulate } from '../../../src/index.ts'
-import { readScenario, withoutDefaults } from '../../../src/sim/core/scenario.ts'
+import {
+  comparisonScenario,
+  differenceOf,
+  NO_DIFFERENCE,
+} from '../../../src/session/comparison/comparison.ts'
+import { readScenario, withAction, withoutDefaults } from '../../../src/sim/core/scenario.ts'
 import { presetsOf } from '../../../src/sim/core/scenario-variation.ts'
 import { LARGE_CLUSTER_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
@@ -65,6 +71,31 @@ test('adding a node keeps the timeout, also in the compact form that links hold'
   const { scenario } = simulation
   expect([scenario.nodes, scenario.params.tFailMs]).toEqual([33, 5000])
   expect(read(withoutDefaults(scenario, LARGE_CLUSTER_REGISTRY))).toEqual(scenario)
+})
+
+test.each([
+  { name: 'preset', value: 'zombies' },
+  { name: 'protocol', value: 'timestamps' },
+])('adding a node keeps the timeout of a comparison with %j', (change) => {
+  const main = withAction(read({ protocol: 'heartbeats', nodes: 32 }), {
+    at: 5,
+    kind: 'join',
+    node: 32,
+    through: 0,
+  })
+  const second = comparisonScenario(
+    main,
+    { ...NO_DIFFERENCE, changes: [change] },
+    LARGE_CLUSTER_REGISTRY,
+  ).value
+  expect([second.nodes, second.params.tFailMs]).toEqual([33, 5000])
+})
+
+test('a comparison lists a timeout that another of its changes would lengthen', () => {
+  const actions = [{ at: 5, kind: 'kill', node: 1 }]
+  const second = read({ protocol: 'heartbeats', params: { tFailMs: 5000, topology: 'ring' }, actions })
+  const { changes, also } = differenceOf(read({ actions }), second, LARGE_CLUSTER_REGISTRY)
+  expect([changes.map(({ name }) => name), also]).toEqual([['protocol', 'topology', 'tFailMs'], []])
 })
 
 test('a report shows the timeout', () => {

@@ -135,6 +135,11 @@ export function absentNodes(actions: readonly Action[], faults: readonly Fault[]
   return absent
 }
 
+/** Returns the size of the cluster before any node was added. */
+export function startingSize({ nodes, actions }: Scenario, faults: readonly Fault[]): number {
+  return Math.max(1, nodes - absentNodes(actions, faults).size)
+}
+
 /** Whether the change can start a node that did not exist before. */
 export function canAddNode({ does }: ProcessChange): boolean {
   return does === 'join' || does === 'impersonate'
