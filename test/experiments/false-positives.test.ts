@@ -34,9 +34,12 @@ function simulate(nodes: number, rounds: number, loss: number, seed: number): nu
       const unaware = seeds.filter((j) => list[j] === -99)
       const candidates = [...new Set([...known, ...unaware])]
       const from = candidates.length > 0 ? candidates : seeds
-      const to = from[Math.floor(random() * from.length)] as number
-      if (random() >= loss)
-        messages.push({ to, list: list.map((stamp) => (isFresh(now, stamp) ? stamp : -99)) })
+      const oneOf = (some: number[]): number => some[Math.floor(random() * some.length)] as number
+      const drawn = oneOf(from)
+      const isRetry = now > T_FAIL && known.length > 0 && !known.includes(drawn)
+      for (const to of isRetry ? [drawn, oneOf(known)] : [drawn])
+        if (random() >= loss)
+          messages.push({ to, list: list.map((stamp) => (isFresh(now, stamp) ? stamp : -99)) })
     })
     for (const { to, list } of messages)
       list.forEach((stamp, j) => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../src/experiments/run.ts'
 import { CASES } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
-import { digestOf, play, scenarioOf } from '../support/play.ts'
+import { digestOf, hear, play, scenarioOf } from '../support/play.ts'
 
 const killed = scenarioOf({ actions: [{ at: 200, kind: 'kill', node: 3 }] })
 
@@ -11,7 +11,11 @@ describe('a run from the command line', () => {
     const report = runScenario(killed, 100)
     expect(report).toMatchObject({ protocol: 'timestamps', nodes: 12, seed: 7, rounds: 100 })
     expect(report.digest).toBe(digestOf(play(killed, 100)))
-    expect(report.messages).toBe(12 * 20 + 11 * 80)
+    // n3 is a seed node of n0 to n2, whose retries come on top of one message per node and round.
+    let retries = 0
+    hear(play(killed, 100).slice(60), { send: (_tick, _from, _seq, to) => (retries += Number(to === 3)) })
+    expect(retries).toBeGreaterThan(0)
+    expect(report.messages).toBe(12 * 20 + 11 * 80 + retries)
   })
 
   invariant('accounts for every message it sent', CASES.costly, {}, ({ scenario, rounds }) => {

@@ -19,7 +19,7 @@ export const en: LessonText = {
         },
       ],
       happened: 'The halves are one cluster again.',
-      picture: 'The lines are beliefs about n8. Its call to the seed node n1 crosses first.',
+      picture: 'The lines are beliefs about n11. Its call to the seed node n1 crosses first.',
       why: 'A node that has removed a seed node from its list still knows the address, and tries it again. So messages cross between the halves as soon as the partition heals. Gossip does the rest: nodes compare whole member lists and keep the newer entries. Repairing differences in this way is called anti-entropy.',
       source: 'Demers et al. 1987',
     },

@@ -12,7 +12,7 @@ import { zh } from './zh.ts'
 
 const SIDE_A = '0-5'
 /** With this seed, it is the first to reach a seed node on the other side. */
-const FAR_NODE = 8
+const FAR_NODE = 11
 
 const TOGETHER = 0
 const APART = 1

@@ -87,6 +87,10 @@ export const enOriginal = {
         there: 'The whole list is sent.',
         here: 'Stale entries are left out, because they are no evidence that a member is alive.',
       },
+      extraPartners: {
+        there: 'The one partner is always a member that the node believes alive.',
+        here: 'Once a node has joined, it calls a live member for each seed node that it retries. Otherwise dead seed nodes would take the place of its gossip.',
+      },
     },
   },
 }

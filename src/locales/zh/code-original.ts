@@ -79,6 +79,10 @@ export const zhOriginal: typeof enOriginal = {
         there: '发送整个列表。',
         here: '不发送过期条目，因为它们不能证明成员存活。',
       },
+      extraPartners: {
+        there: '每次只联系一个成员，而且总是被认为存活的成员。',
+        here: '节点加入集群后，每重试一个种子节点，就再联系一个存活成员。否则宕机的种子节点会挤掉本轮的 Gossip。',
+      },
     },
   },
 }

@@ -11,7 +11,7 @@ import type { Trace } from '../../sim/trace/trace.ts'
  * The fingerprint of each released version of the demonstration. A link holds only the script, so when the timestamps
  * listing changes, add the new fingerprint and keep the old ones.
  */
-const FINGERPRINTS = ['981b318b1fed5607']
+const FINGERPRINTS = ['981b318b1fed5607', '0e15848507273806']
 
 /** A round with more messages keeps the viewer waiting. */
 const MAX_QUICK_MESSAGES = 10_000

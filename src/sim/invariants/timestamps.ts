@@ -172,7 +172,7 @@ const sweepsFirstOnResume: Invariant = {
 const contactsMatchFanout: Invariant = {
   name: 'called',
   sentence:
-    'each round, a node contacts as many members as the fanout, or all that it believes alive or is linked to',
+    'each round, a node contacts as many members as the fanout, or all that it believes alive or is linked to; a seed retry may add one',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
@@ -196,8 +196,16 @@ const contactsMatchFanout: Invariant = {
       } else if (calls.length > 0) {
         const minCalls = spread === 'broadcast' ? known : Math.min(fanout, known)
         assertAt(calls.length >= minCalls, tick, () => `${caller} calls ${calls.join()} of ${known}`)
+        // The draw comes first. Only live members may follow it, one for each retried seed.
+        const isLive = (to: number): boolean => topology !== 'full' || live[caller]?.has(to) === true
+        const retries = calls.slice(0, fanout).filter((to) => !isLive(to)).length
+        const extra = calls.slice(fanout)
         if (spread !== 'broadcast')
-          assertAt(calls.length <= fanout, tick, () => `${caller} contacts ${calls.join()} in one round`)
+          assertAt(
+            extra.length <= retries && extra.every(isLive),
+            tick,
+            () => `${caller} contacts ${calls.join()} in one round`,
+          )
         assertAt(new Set(calls).size === calls.length, tick, () => `${caller} calls ${calls.join()}`)
       }
       caller = -1

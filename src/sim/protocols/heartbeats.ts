@@ -10,6 +10,8 @@
  * if failed entries are withheld from the lists that are sent, which the paper does not mention; with
  * `withhold` off, dead members become zombies that pass from list to list for ever.
  *
+ * Partners are chosen as in timestamps.ts: a seed that is not listed is retried, in addition to the round's gossip.
+ *
  * Assumed: T_fail is longer than a round plus a message's latency.
  *
  * Not guaranteed: that a failure is detected within any fixed time, since the last heartbeat may reach a node
@@ -39,7 +41,7 @@ import {
   sweepCounters,
 } from './parts/counters.ts'
 import { MAX_FUTURE } from './parts/max-skew.ts'
-import { pickNeighbours, pickPartners } from './parts/partners.ts'
+import { type Caller, pickNeighbours, pickPartners } from './parts/partners.ts'
 
 const BYTES_PER_ENTRY = 8
 
@@ -63,6 +65,7 @@ const PARAMETERS = [
 ]
 
 type Settings = SettingsOf<typeof PARAMETERS>
+type State = HeartbeatState & Caller
 
 export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'heartbeats',
@@ -94,10 +97,13 @@ export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
     topology === 'full' ? { fanout, rounds: tFailMs / roundMs } : null,
 }
 
-export const heartbeats: Protocol<HeartbeatState, typeof PARAMETERS> = {
+export const heartbeats: Protocol<State, typeof PARAMETERS> = {
   ...heartbeatsDeclaration,
 
-  start: (env) => startHeartbeats(env, firstCount(env)),
+  start: (env) => ({
+    ...startHeartbeats(env, firstCount(env)),
+    joinEndMs: env.monotonicMs + env.params.tFailMs,
+  }),
   resume: (memory, env) => resumeHeartbeats(memory, env, firstCount(env)),
 
   onTick(state, env) {
@@ -125,7 +131,7 @@ function firstCount(env: Env<Settings>): number {
 }
 
 /** Increments the node's heartbeat and gossips its list. */
-function beginRound(state: HeartbeatState, settings: Settings, env: Env): Outgoing[] {
+function beginRound(state: State, settings: Settings, env: Env): Outgoing[] {
   const { stamps, beliefs } = state
   incrementHeartbeat(state, env)
   const body = env.copyOf?.(stamps) ?? stamps.slice()
@@ -136,7 +142,7 @@ function beginRound(state: HeartbeatState, settings: Settings, env: Env): Outgoi
   }
   const partners =
     settings.topology === 'full'
-      ? pickPartners(gossipCandidates(beliefs, env), settings.fanout, env)
+      ? pickPartners(state, gossipCandidates(beliefs, env), settings.fanout, env)
       : pickNeighbours(settings.fanout, env)
   return partners.map((to) => ({ to, kind: 0, body, bytes: entries * BYTES_PER_ENTRY }))
 }

@@ -336,7 +336,7 @@ function pickPlainContacts(state: PhiState, env: PhiEnv): readonly number[] {
   const callees = gossipCandidates(state.beliefs, env).filter(
     (member) => form !== 'cassandra' || !isRemoved(state, member),
   )
-  return [...pickPartners(callees, fanout, env), ...pickFailed(state, env)]
+  return [...pickPartners(state, callees, fanout, env), ...pickFailed(state, env)]
 }
 
 /** Sometimes picks a failed member, more often the more there are, so that a partition can heal. */

@@ -14,13 +14,14 @@
  * nor accepted (the implicit assumption of van Renesse, Minsky and Hayden 1998, section 2); otherwise slower
  * peers would keep reviving the dead. And a node with no live peer calls a seed, where the original crashed,
  * while unknown or removed seeds stay candidates; otherwise a partition longer than T_cleanup would never
- * heal.
+ * heal. Once T_fail has passed since the node's start, a call to such a seed is a retry, and the node calls a live
+ * member as well.
  *
  * Assumes that T_fail exceeds a round plus the latency and, in a topology, the time to cross it.
  *
  * Not guaranteed: no false positives, which grow likelier as T_fail shrinks relative to the cluster size
- * (core/false-positive.ts); that partitioned sides meet before they have removed each other; correct clocks,
- * since a member's timestamp is trusted unless `maxFutureMs` rejects it.
+ * (core/false-positive.ts); that partitioned sides meet before they have removed each other, or at all
+ * without a running seed; correct clocks, since a member's timestamp is trusted unless `maxFutureMs` rejects it.
  */
 
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/members/belief.ts'
@@ -34,9 +35,9 @@ import { choice, number, onOrOff, valueIn } from '../core/parameters/parameter.t
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
 import { MAX_FUTURE, maxAcceptedStamp } from './parts/max-skew.ts'
-import { pickNeighbours, pickPartners } from './parts/partners.ts'
+import { type Caller, pickNeighbours, pickPartners } from './parts/partners.ts'
 
-export interface TimestampsState extends NodeState {
+export interface TimestampsState extends NodeState, Caller {
   /** The tick of the node's next round. */
   roundTick: number
   /** No entry becomes stale or is due for removal before the clock reads more than this. */
@@ -44,7 +45,6 @@ export interface TimestampsState extends NodeState {
   /** The clock reading at the last `onTick`, to detect a clock that was set back. */
   clockMs: number
   readonly stamps: Float64Array
-  readonly beliefs: Uint8Array
   /** How many members it believes live, itself included. */
   live: number
   /** The list as of the round's start, if replies are to carry that. */
@@ -150,6 +150,7 @@ export const timestamps: Protocol<TimestampsState, typeof PARAMETERS> = {
       roundTick: env.nextRoundTick,
       deadlineMs: Number.POSITIVE_INFINITY,
       clockMs: env.clockMs,
+      joinEndMs: env.monotonicMs + env.params.tFailMs,
       stamps: new Float64Array(env.nodes).fill(ABSENT),
       beliefs: new Uint8Array(env.nodes).fill(UNKNOWN),
       live: 1,
@@ -266,7 +267,7 @@ function chooseCalled(state: TimestampsState, settings: TimestampsSettings, env:
   if (state.live === env.nodes && settings.spread !== 'broadcast') return pickNeighbours(settings.fanout, env)
   const candidates = gossipCandidates(state.beliefs, env)
   const everyone = settings.spread === 'broadcast' && candidates.length > 0
-  return everyone ? candidates : pickPartners(candidates, settings.fanout, env)
+  return everyone ? candidates : pickPartners(state, candidates, settings.fanout, env)
 }
 
 function receive(

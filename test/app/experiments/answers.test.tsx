@@ -56,7 +56,7 @@ test('a small loss delays a few runs and speeds up none', () => {
 
 test('some finished runs against none are more than chance', () => {
   expect(textOf(sweep(UNFINISHED))).toContain(
-    'That is more than chance. Of 20 runs, 11 finished with Loss 96 %, against none with Loss 100 %.',
+    'That is more than chance. Of 20 runs, 13 finished with Loss 96 %, against none with Loss 100 %.',
   )
 })
 

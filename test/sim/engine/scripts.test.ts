@@ -91,7 +91,7 @@ describe('scripted nodes', () => {
   })
 
   test('run the script instead of the protocol', async () => {
-    const changed = scripted(text.replace('return pick(callable(), count', 'return pick(callable(), 1'))
+    const changed = scripted(text.replace('pick(callable(), count', 'pick(callable(), 1'))
     const { chunks, crashes } = await inThreads(changed)
     expect(crashes).toEqual([])
     expect(digestOf(chunks)).toBe(digestOf(play(changed, ROUNDS)))

@@ -1,11 +1,12 @@
 /** Derives a node's beliefs from the stamps in its compact list and its clock, in large clusters. */
 import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../core/members/belief.ts'
 import type { Env, MemberSummary, NodeState } from '../../core/protocol.ts'
+import type { Caller } from '../parts/partners.ts'
 import type { TimestampsSettings } from '../timestamps.ts'
 import type { Lists } from './lists.ts'
 import { type Ranks, REMOVED_RANK, UNKNOWN_RANK } from './timestamp-ranks.ts'
 
-export interface CompactState extends NodeState {
+export interface CompactState extends NodeState, Pick<Caller, 'joinEndMs'> {
   /** The tick of the node's next round. */
   roundTick: number
   /** The last clock reading that the node observed. */

@@ -4,6 +4,7 @@ import { pickIndexes, pickSome } from '../../core/math/rng.ts'
 import { REMOVED, UNKNOWN } from '../../core/members/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
 import { flipBit } from '../../core/records/event.ts'
+import { EXTRA_PARTNER } from '../parts/partners.ts'
 import { BYTES_PER_ENTRY, neighboursToCall, PUSH, REPLY, REQUEST } from '../timestamps.ts'
 import type { Lists } from './lists.ts'
 import type { Beliefs, CompactEnv, CompactState } from './timestamp-beliefs.ts'
@@ -68,8 +69,21 @@ export function createSender({ lists, ranks, beliefs, held, scratch, oldestFor }
     return { body: { member: nodeIndex, stampMs }, bytes: BYTES_PER_ENTRY }
   }
 
-  /** Picks gossip partners among the live members and the seeds that the node does not list. */
-  const pickTargets = (live: SentList, env: CompactEnv): readonly number[] => {
+  /** Picks `count` members of a live list, apart from some of them. */
+  const pickLive = (live: SentList, except: readonly number[], count: number, env: CompactEnv): number[] => {
+    const list = lists.at(live.body)
+    const saved = except.map((member) => list[member] as number)
+    for (const member of except) list[member] = 0
+    const indexes = pickIndexes(live.bytes / BYTES_PER_ENTRY - except.length, count, env.rng(EXTRA_PARTNER))
+    const picked = indexes.map((before) => lists.nth(live.body, before))
+    except.forEach((member, at) => {
+      list[member] = saved[at] as number
+    })
+    return picked
+  }
+
+  /** Makes the choice of `pickPartners`, among the live members and the seeds that the node does not list. */
+  const pickTargets = ({ joinEndMs }: CompactState, live: SentList, env: CompactEnv): readonly number[] => {
     const { nodeIndex, nodes, clockMs, params, seeds } = env
     if (params.topology !== 'full') return neighboursToCall(params, env)
     const unlistedSeeds = seeds.filter((seed) => {
@@ -92,7 +106,10 @@ export function createSender({ lists, ranks, beliefs, held, scratch, oldestFor }
     const selected = indexes.map((before) => lists.nth(live.body, before))
     for (const seed of unlistedSeeds) list[seed] = 0
     list[nodeIndex] = own
-    return selected
+    const selectedLive = selected.filter((member) => !unlistedSeeds.includes(member))
+    const retries = selected.length - selectedLive.length
+    if (retries === 0 || env.monotonicMs <= joinEndMs) return selected
+    return [...selected, ...pickLive(live, [nodeIndex, ...selectedLive], retries, env)]
   }
 
   return {
@@ -104,7 +121,7 @@ export function createSender({ lists, ranks, beliefs, held, scratch, oldestFor }
       if (snapshot) remember(env.nodeIndex, live)
       const kind = exchange === 'push' ? PUSH : REQUEST
       const sent = exchange === 'pull' ? introduce(env) : live
-      return pickTargets(live, env).map((to) => ({ to, kind, ...sent }))
+      return pickTargets(state, live, env).map((to) => ({ to, kind, ...sent }))
     },
     reply: (to, env) => ({
       to,

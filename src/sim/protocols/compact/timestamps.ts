@@ -33,7 +33,8 @@ export function createCompactTimestamps(
       sender.forget(env.nodeIndex)
       beliefs.stampSelf(env)
       const { nextRoundTick: roundTick, clockMs } = env
-      return { wakeTick: roundTick, sendTick: roundTick, roundTick, clockMs, live: 1 }
+      const joinEndMs = env.monotonicMs + env.params.tFailMs
+      return { wakeTick: roundTick, sendTick: roundTick, roundTick, clockMs, joinEndMs, live: 1 }
     },
 
     onTick(state, env) {

@@ -63,7 +63,8 @@ export function pekkoRound(state: PhiState, pekko: PekkoState, env: PhiEnv): Out
   const reachable = state.beliefs.map((belief, member) =>
     unreachable.includes(member) ? STALE : belief === UNKNOWN ? UNKNOWN : LIVE,
   )
-  const partners = pickPartners(gossipCandidates(reachable, env), fanout, env)
+  const caller = { beliefs: reachable, joinEndMs: state.joinEndMs }
+  const partners = pickPartners(caller, gossipCandidates(reachable, env), fanout, env)
   return [
     ...partners.map((to) => gossipFor(to, exchange === 'push' ? LIST : REQUEST, state, pekko, env)),
     ...receivers.map((to) => ({ to, kind: BEAT_REQUEST, body: new Float64Array(0), bytes: REQUEST_BYTES })),

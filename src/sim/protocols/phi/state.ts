@@ -9,15 +9,15 @@ import type { SettingsOf } from '../../core/parameters/cluster-parameters.ts'
 import { before, choice, number, onOrOff, type Params, valueIn } from '../../core/parameters/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { MAX_FUTURE } from '../parts/max-skew.ts'
+import type { Caller } from '../parts/partners.ts'
 import { type Arrivals, emptyArrivals, type LocalPause, meanMs, sdMs } from './arrivals.ts'
 
 export type PhiEnv = Env<PhiSettings>
 
-export interface PhiState extends NodeState, LocalPause {
+export interface PhiState extends NodeState, LocalPause, Caller {
   /** The tick of the node's next round. */
   roundTick: number
   readonly stamps: Float64Array
-  readonly beliefs: Uint8Array
   /** The mean and the sd of each member's intervals, in µs. */
   readonly notes: readonly [mean: Int32Array, sd: Int32Array]
   readonly arrivals: Arrivals[]
@@ -52,6 +52,9 @@ export interface PekkoState {
   readonly leftAt: Float64Array
 }
 
+/** How long a join lasts. The other gossip protocols take their T_fail, which φ does not have. */
+const JOIN_ROUNDS = 20
+
 /** Returns the state of a node that knows only itself. */
 export function initialPhiState(env: PhiEnv): PhiState {
   const { nodes, self, nextRoundTick, monotonicMs } = env
@@ -68,6 +71,7 @@ export function initialPhiState(env: PhiEnv): PhiState {
     removals: never(),
     removedMs: never(),
     checkedMs: monotonicMs,
+    joinEndMs: monotonicMs + JOIN_ROUNDS * env.params.roundMs,
     pausedMs: Number.NEGATIVE_INFINITY,
   }
   state.stamps[self] = env.generation()

@@ -61,12 +61,27 @@ function choosePartners() {
     if (id !== self && isCandidate(id)) found.push(id)
   }
   if (found.length === 0) return pick(seeds, 1, 'seed')
-  return pick(found, fanout, 'target')
+  const drawn = pick(found, fanout, 'target')
+  return drawn.concat(extraPartners(drawn))
 }
 
 function isCandidate(id) { // A live member, or an unknown seed.
   if (memberList[id] === ABSENT) return seeds.includes(id)
   return beliefs[id] === LIVE
+}
+
+const joinEnd = elapsed() + tFailMs // Set when the node starts.
+
+function extraPartners(drawn) { // One per retried seed node.
+  if (elapsed() <= joinEnd) return []
+  let retries = 0
+  for (const id of drawn) if (beliefs[id] !== LIVE) retries += 1
+  if (retries === 0) return []
+  const others = []
+  for (const id of having(beliefs, LIVE)) {
+    if (id !== self && !drawn.includes(id)) others.push(id)
+  }
+  return pick(others, retries, 'partner')
 }
 
 function resume() { // Time spent down does not count as silence.

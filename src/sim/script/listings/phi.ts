@@ -120,7 +120,22 @@ function choosePartners() {
     if (isLivePeer || isUnknownSeed) candidates.push(id)
   }
   if (candidates.length === 0) return pick(seeds, 1, 'seed')
-  return pick(candidates, fanout, 'target')
+  const drawn = pick(candidates, fanout, 'target')
+  return drawn.concat(extraPartners(drawn))
+}
+
+const joinEnd = elapsed() + 20 * roundMs // Set when the node starts.
+
+function extraPartners(drawn) { // One per retried seed node.
+  if (elapsed() <= joinEnd) return []
+  let retries = 0
+  for (const id of drawn) if (beliefs[id] !== LIVE) retries += 1
+  if (retries === 0) return []
+  const others = []
+  for (const id of having(beliefs, LIVE)) {
+    if (id !== self && !drawn.includes(id)) others.push(id)
+  }
+  return pick(others, retries, 'partner')
 }
 
 function maybeChooseStale() { // So that a partition can heal.

@@ -66,7 +66,8 @@ function Receive(list) { // Take what is newer and not expired.
 }
 
 function selectRandomNode(count) {
-  return pick(callable(), count, 'target')
+  const drawn = pick(callable(), count, 'target')
+  return drawn.concat(extraPartners(drawn))
 }
 
 function callable() { // The partners to choose from.
@@ -88,5 +89,19 @@ function liveMembers(onlyMyself) { // The entries to send.
     if (id !== self && (onlyMyself || isOld)) list[id] = ABSENT
   }
   return list
+}
+
+const joinEnd = elapsed() + tFailMs // Set when the node starts.
+
+function extraPartners(drawn) { // One per retried seed node.
+  if (elapsed() <= joinEnd || topology !== 'full') return []
+  let retries = 0
+  for (const id of drawn) if (beliefs[id] !== LIVE) retries += 1
+  if (retries === 0) return []
+  const others = []
+  for (const id of having(beliefs, LIVE)) {
+    if (id !== self && !drawn.includes(id)) others.push(id)
+  }
+  return pick(others, retries, 'partner')
 }
 `

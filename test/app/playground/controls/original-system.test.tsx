@@ -112,13 +112,13 @@ test('Compare changes both of its timeouts, as one change', async () => {
 })
 
 test.each([
-  [5000, 5000, '5b9c8ef7dff910a5'],
-  [3000, 5000, '584168f9db60e27f'],
-  [3000, 3000, 'd19fa50fb8e68e08'],
-  [2000, 4000, '31d5ac731e6acff1'],
-])('relay with timeouts of %i and %i ms has the digest of 1.9.0', (tFailMs, tCleanupMs, digest) => {
+  [5000, 5000, '0de40ef2148447ad'],
+  [3000, 5000, 'eaa854dd621655a1'],
+  [3000, 3000, 'f28c559f4c51696f'],
+  [2000, 4000, 'e608d1f9dd8d2528'],
+])('relay with timeouts of %i and %i ms has the digest of 1.11.0', (tFailMs, tCleanupMs, digest) => {
   const params = { spread: 'relay', tFailMs, tCleanupMs }
-  const scenario = scenarioOf({ nodes: 5, seed: 7, params, actions: [{ at: 30, kind: 'kill', node: 1 }] })
+  const scenario = scenarioOf({ nodes: 5, seed: 7, params, actions: [{ at: 30, kind: 'kill', node: 4 }] })
   expect(digestOf(play(scenario, 30))).toBe(digest)
 })
 
