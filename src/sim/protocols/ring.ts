@@ -18,9 +18,9 @@
  *
  * Not guaranteed: accuracy, since one slow or cut link makes everyone believe a healthy member dead, if only
  * until its next heartbeat. Adjacent failures are detected k at a time, T_fail apart. Announcements are
- * sent once: a node that misses one keeps its old belief, accuses its next neighbour, and is corrected by
- * that node's hello or never. The sides of a healed partition stay apart; a single isolated node returns when
- * an operator rejoins it.
+ * sent once: a node that misses one, or starts later and gets no list of the dead, keeps its old belief,
+ * accuses its next neighbour, and is corrected by that node's hello or never. The sides of a healed partition stay
+ * apart; a single isolated node returns when an operator rejoins it.
  */
 
 import { ABSENT, DEAD, LIVE } from '../core/members/belief.ts'
@@ -40,6 +40,7 @@ import {
 } from './parts/counters.ts'
 import { maxAcceptedStamp } from './parts/max-skew.ts'
 
+/** `heardMs` is when each member last said hello or came back. */
 export interface RingState extends HeartbeatState {
   /** Whether to send a hello to everyone in the next round. */
   greets: boolean
@@ -204,22 +205,37 @@ function handle(state: RingState, { from, kind, body }: Message, env: RingEnv): 
   const list = body as Float64Array
   if (kind === BEAT || kind === HELLO)
     return handleHeartbeat(state, from, list[from] as number, kind === HELLO, env)
+  const believe = kind === GONE ? believeDead : believeLive
   for (let member = 0; member < env.nodes; member++) {
     if (list[env.nodes + member] !== MENTIONED) continue
     // A node that hears of its own death refutes it with a hello.
     if (member === env.self) state.greets ||= kind === GONE
     else if ((list[member] as number) <= maxAcceptedStamp(env.params, env))
-      believe(state, member, list[member] as number, kind === GONE ? DEAD : LIVE)
+      believe(state, member, list[member] as number, env)
   }
   return []
 }
 
-/** Applies an announcement. The higher counter wins; on a tie, dead wins. */
-function believe({ stamps, beliefs }: RingState, member: number, count: number, belief: number): void {
-  const known = stamps[member] as number
-  if (count < known || (count === known && belief === LIVE)) return
+/** Applies the announcement that a member is back, if its counter has risen. */
+function believeLive({ stamps, heardMs, beliefs }: RingState, member: number, count: number, env: Env): void {
+  if (count <= (stamps[member] as number)) return
   stamps[member] = count
-  beliefs[member] = belief
+  heardMs[member] = env.monotonicMs
+  beliefs[member] = LIVE
+}
+
+/**
+ * Applies a verdict. A low counter alone is no reason to ignore it: a new watcher has none, and one that was paused
+ * has missed the last heartbeats. So a higher counter wins only if this node watches the member itself, or if the member
+ * has said hello or come back within T_fail, which may have overtaken the verdict.
+ */
+function believeDead(state: RingState, member: number, count: number, env: RingEnv): void {
+  const { stamps, heardMs, beliefs, watched } = state
+  const known = stamps[member] as number
+  const hasJustReturned = env.monotonicMs - (heardMs[member] as number) <= env.params.tFailMs
+  if (count < known && (hasJustReturned || watched.some((one) => one.member === member))) return
+  stamps[member] = Math.max(count, known)
+  beliefs[member] = DEAD
 }
 
 function handleHeartbeat(
@@ -232,7 +248,9 @@ function handleHeartbeat(
   const { stamps, beliefs } = state
   if (!(count > (stamps[from] as number)) || count > maxAcceptedStamp(env.params, env)) return []
   const wasLive = beliefs[from] === LIVE
-  believe(state, from, count, LIVE)
+  stamps[from] = count
+  beliefs[from] = LIVE
+  if (isHello || !wasLive) state.heardMs[from] = env.monotonicMs
   for (const one of state.watched)
     if (one.member === from) one.deadlineMs = env.monotonicMs + env.params.tFailMs
   // Only the sender's successor responds.

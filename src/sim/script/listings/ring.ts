@@ -4,6 +4,7 @@ const BACKWARD = -1
 const INCLUDED = 1
 let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(LIVE)
+let returned = perMember(0) // When it said hello or came back.
 let watched = [] // The predecessors that this node monitors.
 let deadlines = perMember(0) // When each counts as dead.
 let mustSayHello = true
@@ -75,6 +76,7 @@ function receiveHeartbeat(from, kind, counter) {
   const wasDead = beliefs[from] === DEAD
   memberList[from] = counter
   beliefs[from] = LIVE
+  if (kind === 'hello' || wasDead) returned[from] = elapsed()
   deadlines[from] = elapsed() + tFailMs
   if (!isNextLiveAfter(from)) return
   if (kind === 'hello') sendEntries(from, 'gone', having(beliefs, DEAD))
@@ -88,15 +90,20 @@ function isNextLiveAfter(id) { // So that only one node reacts.
 function receiveGone(id, counter) { // A node refutes its death.
   if (id === self) {
     mustSayHello = true
-  } else if (counter >= memberList[id]) {
-    memberList[id] = counter
+  } else if (counter >= memberList[id] || !hasOwnEvidence(id)) {
+    memberList[id] = max(counter, memberList[id])
     beliefs[id] = DEAD
   }
+}
+
+function hasOwnEvidence(id) { // An old counter alone is none.
+  return watched.includes(id) || elapsed() - returned[id] <= tFailMs
 }
 
 function receiveBack(id, counter) { // Needs a newer counter.
   if (id === self || counter <= memberList[id]) return
   memberList[id] = counter
+  returned[id] = elapsed()
   beliefs[id] = LIVE
 }
 
@@ -138,6 +145,7 @@ function onLeave() {
 function resume() { // Time spent down does not count as silence.
   const downtimeMs = elapsed() - lastBeat
   for (const id of watched) deadlines[id] += downtimeMs
+  for (const id of range(nodes)) returned[id] += downtimeMs
   start()
 }
 `
