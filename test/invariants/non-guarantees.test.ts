@@ -3,7 +3,7 @@
  * it.
  */
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, STALE, UNKNOWN } from '../../src/sim/core/members/belief.ts'
+import { DEAD, LIVE, STALE } from '../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
@@ -141,10 +141,10 @@ describe('a central monitor', () => {
     expect(opinionsOf(3, beliefsAfter('central', one, 80))).toEqual(others(DEAD))
   })
 
-  test('detects after a fresh start that an initial member has failed, but not a later one', () => {
+  test('detects after a fresh start that a member has failed, even one that joined later', () => {
     const actions = [kill(0, CALM), kill(4, CALM + 50), restart(0, CALM + 100)]
     expect(opinionsOf(4, beliefsAfter('central', { actions }, 150))).toEqual(others(DEAD))
     const joined = { actions: [{ at: 100, kind: 'join', node: 4, through: 0 }, ...actions] }
-    expect(opinionsOf(4, beliefsAfter('central', joined, 150))).toEqual([UNKNOWN, LIVE, LIVE, LIVE, LIVE])
+    expect(opinionsOf(4, beliefsAfter('central', joined, 150))).toEqual(others(DEAD))
   })
 })

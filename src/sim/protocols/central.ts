@@ -6,13 +6,13 @@
  * round makes up for a lost message.
  *
  * The monitor knows the initial members in advance, and expects to hear from them too. Otherwise one that
- * failed while the monitor was down would stay alive in every list.
+ * failed while the monitor was down would stay alive in every list. A restarted monitor cannot know the members
+ * that joined later, so a node that has a higher counter for one of them sends it with its next heartbeat.
  *
  * Assumes that T_fail exceeds a round plus the latency.
  *
- * Not guaranteed: anything while the monitor is down. Neither its failure nor any other is detected then, and
- * a restarted monitor knows nothing of a member that joined later and has failed. A member that only the
- * monitor cannot reach is dead to all.
+ * Not guaranteed: anything while the monitor is down. Neither its failure nor any other is detected then.
+ * A member that only the monitor cannot reach is dead to all.
  */
 
 import { ABSENT, DEAD, LIVE, STALE, UNKNOWN } from '../core/members/belief.ts'
@@ -44,6 +44,11 @@ const FAREWELL = 2
 const BEAT_BYTES = 8
 const BYTES_PER_ENTRY = 9
 
+interface CentralState extends HeartbeatState {
+  /** The late joiners whose counters the monitor has lost, according to its last list. */
+  forgotten: readonly number[]
+}
+
 export const centralDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   name: 'central',
   parameters: BASELINE_PARAMETERS,
@@ -62,10 +67,10 @@ export const centralDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   canReply: () => true,
 }
 
-export const central: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {
+export const central: Protocol<CentralState, typeof BASELINE_PARAMETERS> = {
   ...centralDeclaration,
 
-  start: (env) => startHeartbeats(env, env.generation()),
+  start: (env) => ({ ...startHeartbeats(env, env.generation()), forgotten: [] }),
 
   resume: (memory, env) => resumeHeartbeats(memory, env, env.generation()),
 
@@ -80,7 +85,7 @@ export const central: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {
   onMessage(state, { from, kind, body }, env) {
     const list = body as Float64Array
     if (kind === REPLY) adoptList(state, list, env)
-    else mergeCounter(state, from, list[from] as number, env.params, env)
+    else recordHeartbeats(state, from, list, env)
     if (kind === FAREWELL && markLeft(state, from, list[from] as number, env.params, env))
       state.beliefs[from] = DEAD
     scheduleHeartbeat(state, env)
@@ -101,6 +106,12 @@ export const central: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {
   members: (state) => state,
 }
 
+/** Merges the caller's counter, and any that it sends for a late joiner. */
+function recordHeartbeats(state: HeartbeatState, from: number, list: Float64Array, env: BaselineEnv): void {
+  for (const member of [from, ...env.absent])
+    mergeCounter(state, member, list[member] as number, env.params, env)
+}
+
 /** Declares the timed-out members dead. */
 function declareDead(state: HeartbeatState, env: BaselineEnv): void {
   sweepCounters(state, env.params, env)
@@ -109,7 +120,7 @@ function declareDead(state: HeartbeatState, env: BaselineEnv): void {
   })
 }
 
-function beginRound(state: HeartbeatState, env: BaselineEnv): Outgoing[] {
+function beginRound(state: CentralState, env: BaselineEnv): Outgoing[] {
   incrementHeartbeat(state, env)
   if (env.self !== MONITOR) return [call(state, REQUEST, env)]
   declareMissingDead(state, env)
@@ -124,9 +135,12 @@ function declareMissingDead({ beliefs, heardMs }: HeartbeatState, env: BaselineE
   }
 }
 
-/** Sends the node's counter to the monitor. */
-function call(state: HeartbeatState, kind: number, { self }: Env): Outgoing {
-  return { to: MONITOR, kind, body: singleCounterList(self, state), bytes: BEAT_BYTES }
+/** Sends the node's counter to the monitor, and those that the monitor has lost. */
+function call(state: CentralState, kind: number, { self }: Env): Outgoing {
+  const { forgotten, stamps } = state
+  const body = singleCounterList(self, state)
+  for (const member of forgotten) body[member] = stamps[member] as number
+  return { to: MONITOR, kind, body, bytes: (1 + forgotten.length) * BEAT_BYTES }
 }
 
 /** The monitor's reply: all counters, followed by its beliefs. */
@@ -140,10 +154,16 @@ function reply({ stamps, beliefs }: HeartbeatState, to: number): Outgoing {
 }
 
 /** Adopts the monitor's list, except the node's own entry. A reordered, older list is ignored. */
-function adoptList(state: HeartbeatState, list: Float64Array, { self }: Env): void {
+function adoptList(state: CentralState, list: Float64Array, { self, absent }: Env): void {
   const { stamps, beliefs } = state
   const nodes = stamps.length
   if ((list[MONITOR] as number) < (stamps[MONITOR] as number)) return
+  // Two lists of one round may arrive in either order, so only a later round's shows that a counter was lost.
+  if ((list[MONITOR] as number) > (stamps[MONITOR] as number))
+    state.forgotten = [...absent].filter(
+      (member) =>
+        member !== self && beliefs[member] === LIVE && (list[member] as number) < (stamps[member] as number),
+    )
   for (let member = 0; member < nodes; member++) {
     const count = list[member] as number
     const belief = list[nodes + member] as number

@@ -4,6 +4,7 @@ let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(UNKNOWN)
 let heard = perMember(0) // When it last rose, in local time.
 let timer = Infinity
+let forgotten = [] // Late joiners that a restarted monitor lacks.
 
 function start() {
   memberList[self] = newGeneration()
@@ -32,19 +33,25 @@ function onLeave() {
 function sendToMonitor(kind) {
   const list = perMember(ABSENT)
   list[self] = memberList[self]
+  for (const id of forgotten) list[id] = memberList[id]
   send(MONITOR, kind, list)
 }
 
 function onMessage(from, kind, list) {
   if (kind === 'reply') adoptList(list)
-  else recordHeartbeat(from, list[from])
+  else recordHeartbeats(from, list)
   const isNew = list[from] >= memberList[from]
   if (kind === 'farewell' && isNew) markDead(from)
   if (kind === 'request') sendList(from)
 }
 
-function recordHeartbeat(id, count) { // Runs on the monitor.
-  if (count <= memberList[id]) return
+function recordHeartbeats(from, list) { // Runs on the monitor.
+  recordHeartbeat(from, list[from])
+  for (const id of lateJoiners) recordHeartbeat(id, list[id])
+}
+
+function recordHeartbeat(id, count) {
+  if (id === self || count <= memberList[id]) return
   memberList[id] = count
   heard[id] = elapsed()
   beliefs[id] = LIVE
@@ -63,12 +70,21 @@ function sendList(id) { // The counters, followed by the beliefs.
 
 function adoptList(list) { // Believe what the monitor believes.
   if (list[MONITOR] < memberList[MONITOR]) return
+  if (list[MONITOR] > memberList[MONITOR]) findForgotten(list)
   for (const id of range(nodes)) {
     let isCurrent = list[id] >= memberList[id]
     if (list[id] === ABSENT) isCurrent = list[nodes + id] === DEAD
     if (id === self || !isCurrent) continue
     memberList[id] = max(list[id], memberList[id])
     beliefs[id] = list[nodes + id]
+  }
+}
+
+function findForgotten(list) { // The next heartbeat names them.
+  forgotten = []
+  for (const id of lateJoiners) {
+    const isLive = id !== self && beliefs[id] === LIVE
+    if (isLive && list[id] < memberList[id]) forgotten.push(id)
   }
 }
 
