@@ -80,7 +80,7 @@ export function scenarioFor(
       case 'restart':
         return [
           { at, kind: 'kill', node },
-          { at: at + forTicks, kind: 'restart', node, memory: protocol === 'redis' },
+          { at: at + forTicks, kind: 'restart', node },
         ]
       case 'shutdown':
         return [{ at, kind: 'leave', node }]

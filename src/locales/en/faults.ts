@@ -44,7 +44,8 @@ const FAULTS: ByName<FaultEntry> = {
   restart: {
     name: 'Restart',
     does: 'A new process takes its place.',
-    expect: 'It knows only its seed nodes, unless it keeps its state. The others have to hear from it again.',
+    expect:
+      'It knows only its seed nodes, unless it keeps its state, as Redis always does. The others have to hear from it again.',
     of: (action) => `Restart ${nodeLabel(action.node)}${action.memory ? ' with its state' : ''}`,
   },
   crash: {

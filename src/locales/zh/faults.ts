@@ -41,7 +41,7 @@ const FAULTS: ByName<FaultEntry> = {
   restart: {
     name: '重启',
     does: '启动一个新进程代替它。',
-    expect: '除非保留状态，否则它只知道种子节点，其他节点需要重新收到它的消息。',
+    expect: '除非保留状态（Redis 总是保留），否则它只知道种子节点，其他节点需要重新收到它的消息。',
     of: (action) => `重启 ${nodeLabel(action.node)}${action.memory ? '（保留状态）' : ''}`,
   },
   crash: {

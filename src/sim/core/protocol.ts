@@ -41,6 +41,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly monitorsSubset?: true
   /** Whether failed members stay listed until an operator removes them or a day has passed. */
   readonly keepsDead?: true
+  /** Whether a node stores its state on disk, so that every restart is one with `memory`. */
+  readonly persistsState?: true
   /** The kinds of messages; a message carries an index into them. */
   readonly messageKinds: readonly MessageKind[]
   /** The indexes of the message kinds that can occur with these parameters. Defaults to all. */

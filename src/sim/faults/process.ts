@@ -13,7 +13,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     ends: endsFreeze,
   }),
   // Replaces the process. By default it starts empty and joins through its seeds; with `memory` it resumes
-  // from the old state, as if that had been kept on disk.
+  // from the old state, as if that had been kept on disk. A protocol that does keep it there always resumes.
   fault({
     kind: 'restart',
     targetKind: 'node',

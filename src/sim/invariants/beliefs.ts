@@ -1,4 +1,5 @@
 /** Invariants on beliefs and stamps that hold for every protocol under any faults. */
+import { scheduledEventsOf } from '../core/actions/scheduled-events.ts'
 import { DEAD, LIVE, REMOVED } from '../core/members/belief.ts'
 import {
   assertAt,
@@ -155,10 +156,9 @@ function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
 /** Returns the restarts that keep their state, as `tick/node`. */
 function statefulRestarts(run: FinishedRun): ReadonlySet<string> {
   return new Set(
-    faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) => {
-      const change = fault.category === 'process' ? fault.change(action) : null
-      return change?.does === 'restart' && change.memory ? [`${action.at}/${change.node}`] : []
-    }),
+    scheduledEventsOf(faultScheduleOf(run), run.protocol.persistsState).flatMap(({ at, change }) =>
+      change?.does === 'restart' && change.memory ? [`${at}/${change.node}`] : [],
+    ),
   )
 }
 

@@ -15,12 +15,15 @@
  * little slower. As in Redis, all times are wall clock times, so setting a clock forward by more than the
  * timeout makes that node briefly suspect everyone.
  *
+ * A restarted node always reads its members from nodes.conf.
+ *
  * Not modelled: the new name of a process that lost its nodes.conf, whose old name stays failed for good; and
  * two processes with one name from a copied nodes.conf. Among five real servers the others saw those as one
  * member whose address changed about once a second, and did not detect the death of one.
  *
  * Not guaranteed: that all nodes agree at any moment; that a member that responds again is cleared within two
- * timeouts of its FAIL; that a node that reached no one within its first timeout ever retries.
+ * timeouts of its FAIL; that a new node that reached no one within its first timeout ever retries, since Redis
+ * deletes a handshake that has lasted that long (clusterNodeCronHandleReconnect).
  */
 
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/members/belief.ts'
@@ -74,6 +77,7 @@ export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
   holds: MEMBER_LIST,
   stamp: 'incarnation',
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
+  persistsState: true,
   messageKinds: REDIS_MESSAGES,
   probeKinds: { ping: PING, ack: PONG },
   notes: ['confirmations'],

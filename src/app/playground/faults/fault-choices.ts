@@ -131,7 +131,7 @@ function changesAnything(fault: Fault, action: Action, context: FaultContext): b
   return change.does === 'restart' || truthAfter(truth, change) !== truth
 }
 
-export interface FaultContext extends Pick<Declaration, 'holds'> {
+export interface FaultContext extends Pick<Declaration, 'holds' | 'persistsState'> {
   /** The time base. */
   readonly timeBase: TimeBase
   readonly nodes: number
@@ -167,6 +167,7 @@ export function faultContextOf(run: Run): FaultContext {
     truths,
     inForce,
     holds: run.protocol.holds,
+    persistsState: run.protocol.persistsState,
     streams: run.protocol.streams?.(scenario.params) === true,
     removes: run.protocol.removes?.(scenario.params) === true,
     names: run.protocol.names?.(scenario.params) === true,

@@ -46,12 +46,16 @@ export function parseFaultDraft(fault: Fault, draft: FaultDraft): Params {
   )
 }
 
-/** Returns the fields to show. The run fills in `running`, and `transport` matters only with streams. */
+/**
+ * Returns the fields to show. The run fills in `running`, `transport` matters only with streams, and `memory` only if
+ * a restart can lose the state.
+ */
 export function visibleFaultFields(
   fields: readonly Parameter[],
-  { streams }: FaultContext,
+  { streams, persistsState }: FaultContext,
 ): readonly Parameter[] {
-  return fields.filter(({ name }) => name !== 'running' && (streams || name !== 'transport'))
+  const hidden = ['running', ...(streams ? [] : ['transport']), ...(persistsState ? ['memory'] : [])]
+  return fields.filter(({ name }) => !hidden.includes(name))
 }
 
 /** Whether the fault has a field with no sensible default. */

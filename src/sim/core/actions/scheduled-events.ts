@@ -20,11 +20,17 @@ export interface ClockChange {
   readonly node: number
 }
 
-/** Returns the process and message events, in action order. */
-export function scheduledEventsOf({ activeFaults }: FaultSchedule): readonly ScheduledEvent[] {
+/** Returns the process and message events, in action order. `persistsState` is the protocol's. */
+export function scheduledEventsOf(
+  { activeFaults }: FaultSchedule,
+  persistsState = false,
+): readonly ScheduledEvent[] {
+  const applied = (change: ProcessChange): ProcessChange =>
+    persistsState && change.does === 'restart' ? { ...change, memory: true } : change
   return activeFaults.flatMap(({ action, fault }): readonly ScheduledEvent[] => {
     const { at, kind } = action
-    if (fault.category === 'process') return [{ at, kind, change: fault.change(action), touch: null }]
+    if (fault.category === 'process')
+      return [{ at, kind, change: applied(fault.change(action)), touch: null }]
     if (fault.category === 'message') return [{ at, kind, change: null, touch: fault.touch(action) }]
     return []
   })

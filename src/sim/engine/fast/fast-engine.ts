@@ -93,20 +93,15 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
     if (processes[message.to]) queue.put(message)
     else if (!isLocal(message.to)) part?.forward(message)
   }
-  const host = createFastHost({
-    schedule,
-    protocol: findProtocol(scenario, registry),
-    recordOf,
-    post,
-    onTransmit,
-  })
+  const protocol = findProtocol(scenario, registry)
+  const host = createFastHost({ schedule, protocol, recordOf, post, onTransmit })
   const processes = Array.from({ length: nodes }, (_, node) => {
     const snapshot = snapshots?.[node]
     return snapshot === null || !isLocal(node) ? null : host.start(node, snapshot)
   })
   const roster = createFastRoster(host, processes, queue.hangUp)
   let settled = from?.coordinator.now ?? 0
-  let events = createEventQueue(scheduledEventsOf(schedule), settled)
+  let events = createEventQueue(scheduledEventsOf(schedule, protocol.persistsState), settled)
 
   const nextTick = (): number => Math.min(events.nextTick, queue.nextTick(), roster.nextTick())
   const settle = (tick: number): void => {
@@ -142,7 +137,7 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
     },
     follow(next) {
       const schedule = scheduleOf(next, registry.faults)
-      events = createEventQueue(scheduledEventsOf(schedule), settled)
+      events = createEventQueue(scheduledEventsOf(schedule, protocol.persistsState), settled)
       host.follow(schedule)
     },
   }

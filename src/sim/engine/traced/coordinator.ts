@@ -71,6 +71,8 @@ export interface CoordinatorOptions {
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
   readonly canReply: boolean
+  /** Whether every restart keeps the node's state. */
+  readonly persistsState?: boolean
   /** How many message kinds the protocol declares. Set if a script runs, which may send others. */
   readonly declaredKinds?: number
   /** Set if a message storm ends the run. */
@@ -88,6 +90,7 @@ export function createCoordinator({
   scenario,
   faults,
   canReply,
+  persistsState,
   declaredKinds,
   limitBytes,
   defersWrite,
@@ -102,7 +105,7 @@ export function createCoordinator({
   const lookahead = createLookahead(schedule, canReply, roster, traffic)
   const accounting = createMessageAccounting(roster, traffic, writer, lookahead)
   let now = from?.now ?? 0
-  const breaks = createScheduledEvents(schedule, roster, traffic, writer, now)
+  const breaks = createScheduledEvents(schedule, roster, traffic, writer, now, persistsState)
   if (from) pauses.renew((node) => thawTick(schedule, node, from.now))
   let started = now > 0
   let lost: readonly number[] = []

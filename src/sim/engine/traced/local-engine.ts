@@ -2,6 +2,7 @@
 
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
+import { scenarioDeclaration } from '../../core/user-code/custom-protocol.ts'
 import { unpackDiagnostic } from '../../core/user-code/diagnostic.ts'
 import { stormError } from '../../core/user-code/message-storm.ts'
 import type { Crash } from '../engine.ts'
@@ -56,6 +57,7 @@ export function createLocalEngine(options: LocalOptions): LocalEngine {
       scenario: next,
       faults: registry.faults,
       canReply,
+      persistsState: scenarioDeclaration(next, registry).persistsState,
       declaredKinds: declaredKindsIn(scenario, registry),
       limitBytes,
       from: snapshot,

@@ -42,10 +42,11 @@ export function createScheduledEvents(
   traffic: Traffic,
   writer: TraceWriter,
   firstTick: number,
+  persistsState?: boolean,
 ): ScheduledEvents {
   const { nodes, pauses } = roster
   const injectMessageFault = createMessageFaultInjector(roster, traffic, writer)
-  const events = createEventQueue(scheduledEventsOf(schedule), firstTick)
+  const events = createEventQueue(scheduledEventsOf(schedule, persistsState), firstTick)
   const clockChanges = createEventQueue(clockChangesOf(schedule), firstTick)
   return {
     nextTick() {

@@ -71,8 +71,12 @@ function checkLink(state: RedisState, member: number, env: RedisEnv): Outgoing[]
   }
   const silentMs = Math.min(sinceMs(pingedMs), sinceMs(heardMs))
   if (silentMs > nodeTimeoutMs && beliefs[member] === LIVE) beliefs[member] = SUSPECT
+  // Only a pong clears a flag. TCP would resend a lost ping or break the link, but here the member's own pings would
+  // hide the loss for good.
+  const isPingLost = beliefs[member] !== LIVE && sinceMs(pingedMs) > nodeTimeoutMs
   // An unresponsive link is reopened, and the new one starts with a ping.
-  if (silentMs > nodeTimeoutMs / 2 && sinceMs(linkedMs) > nodeTimeoutMs) linkedMs[member] = ABSENT
+  if ((silentMs > nodeTimeoutMs / 2 || isPingLost) && sinceMs(linkedMs) > nodeTimeoutMs)
+    linkedMs[member] = ABSENT
   return []
 }
 

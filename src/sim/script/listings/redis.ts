@@ -94,7 +94,10 @@ function checkNodeTimeout(id) { // PFAIL is one node's opinion.
   const hasTimedOut = silentMs > nodeTimeoutMs
   if (hasTimedOut && beliefs[id] === LIVE) beliefs[id] = SUSPECT
   const isLinkOld = now() - peer.linkCreated > nodeTimeoutMs
-  if (isLinkOld && silentMs > nodeTimeoutMs / 2) freeClusterLink(peer)
+  const isQuiet = silentMs > nodeTimeoutMs / 2
+  const isPingOld = now() - peer.pingSent > nodeTimeoutMs
+  const isPingLost = isPingOld && beliefs[id] !== LIVE
+  if (isLinkOld && (isQuiet || isPingLost)) freeClusterLink(peer)
 }
 
 function checkHandshakeTimeout(id) {

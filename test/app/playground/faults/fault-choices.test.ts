@@ -5,6 +5,7 @@ import {
   type FaultContext,
   faultChoicesFor,
 } from '../../../../src/app/playground/faults/fault-choices.ts'
+import { visibleFaultFields } from '../../../../src/app/playground/faults/fault-draft.ts'
 
 const moment: FaultContext = {
   holds: { kind: 'member-list' },
@@ -48,4 +49,12 @@ test.for([
   [{ kind: 'cluster' }, 'partition'],
 ] as const)('the plainest fault comes first for %o', ([target, kind]) => {
   expect(kinds(faultChoicesFor(target, moment))[0]).toBe(kind)
+})
+
+test('a restart offers to keep the state, unless the protocol always does', () => {
+  const { fields } = faultChoicesFor({ kind: 'node', node: 1 }, moment).find(
+    ({ fault }) => fault.kind === 'restart',
+  )
+  const shownWith = (context: FaultContext) => visibleFaultFields(fields, context).map(({ name }) => name)
+  expect([shownWith(moment), shownWith({ ...moment, persistsState: true })]).toEqual([['memory'], []])
 })

@@ -1,6 +1,7 @@
 /** A run whose nodes live in workers: advances it, forks it and recovers from lost workers. */
 
 import { type Scenario, withAction } from '../../../core/scenario.ts'
+import { scenarioDeclaration } from '../../../core/user-code/custom-protocol.ts'
 import { unpackDiagnostic } from '../../../core/user-code/diagnostic.ts'
 import type { Crash, Engine } from '../../engine.ts'
 import { isHeavy } from '../../message-load.ts'
@@ -30,6 +31,7 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
       scenario: next,
       faults: registry.faults,
       canReply,
+      persistsState: scenarioDeclaration(next, registry).persistsState,
       declaredKinds: declaredKindsIn(next, registry),
       limitBytes,
       defersWrite: true,
