@@ -9,7 +9,7 @@ import { spreadsRumour } from '../../session/topic/followed.ts'
 import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
 import { affectsTransport } from '../../sim/core/actions/fault.ts'
 import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
-import { isFailed, SUSPECT } from '../../sim/core/members/belief.ts'
+import { isFailed, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
 import { inMemberSet } from '../../sim/core/members/member-set.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
@@ -51,15 +51,19 @@ export function detectionIn(
   if (beliefsAtKill) last = { ...last, beliefs: beliefsAtKill }
   const failure = { round: last.round, falsePositives: countGivenUp(sampleCounts(last)) }
   // A node that had given the member up before the failure has not detected anything, unless a last update from the
-  // member makes it take that back first.
-  for (const sample of since.reverse()) {
-    const nodes = changesBetween(last, sample)
-      .filter(({ from, to }) => matches(to) && !matches(from))
+  // member makes it take that back first. A verdict that is taken back later does not count either, so the rounds
+  // are read from the latest to the earliest.
+  const retracted = new Set<number>()
+  let first: FailureDetection['first'] = null
+  for (const [index, sample] of since.entries()) {
+    const changes = changesBetween(since[index + 1] ?? last, sample)
+    const nodes = changes
+      .filter(({ node, from, to }) => matches(to) && !matches(from) && !retracted.has(node))
       .map(({ node }) => node)
-    if (nodes.length > 0) return { ...failure, first: { round: sample.round - 1, nodes } }
-    last = sample
+    if (nodes.length > 0) first = { round: sample.round - 1, nodes }
+    for (const { node, to } of changes) if (to === LIVE) retracted.add(node)
   }
-  return { ...failure, first: null }
+  return { ...failure, first }
 }
 
 type Changes = readonly { readonly node: number; readonly from: number; readonly to: number }[]
