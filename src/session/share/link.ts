@@ -308,6 +308,5 @@ export function checkSharedDigest(
   if (isCompared && digest !== expected)
     return err(rules === here.rules ? 'other-digest' : 'other-rules', { digest, expected })
   // A digest vouches only for the run up to the cursor, and a large cluster has none.
-  const isUnchecked = !isCompared || scenario.actions.some(({ at }) => at >= tick)
-  return isUnchecked && mayDifferSince(rules, scenario) ? err('corrected-rules') : ok(here)
+  return mayDifferSince(rules, scenario, isCompared ? tick : 0) ? err('corrected-rules') : ok(here)
 }

@@ -10,6 +10,7 @@ import { frameAt } from '../../sim/trace/derived.ts'
 import { rootBranch } from '../branches.ts'
 import { openBranches } from '../commands/branch-commands.ts'
 import type { CommandContext } from '../commands/reconciler.ts'
+import { comparisonMayDiffer } from '../comparison/corrected-comparison.ts'
 import { type ExportFormat, writeExport } from '../exports/export.ts'
 import { recordingKindOf } from '../recording/recording.ts'
 import { type Device, megabytesToConfirm } from '../samples/limits.ts'
@@ -76,7 +77,9 @@ export function createShareCommands(
     if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
     await wanted.caughtUp()
     resolveFollowedRound()
-    reportError(checkSharedDigest(share(), shared))
+    const checked = reportError(checkSharedDigest(share(), shared))
+    if (checked.ok && comparisonMayDiffer(shared.rules, shared.scenario, viewState.get().twin, registry))
+      reportError(err('corrected-rules'))
   }
   /** A link may name an update by its round, but a trace is searched by stamp. */
   const resolveFollowedRound = (): void => {

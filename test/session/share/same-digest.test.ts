@@ -50,7 +50,9 @@ test.each([
     undefined,
   ],
   ['another dialect', { ...swim, params: { dialect: 'memberlist' } }, { rules: 7 }, undefined],
-  ['another protocol', { ...swim, protocol: 'timestamps' }, { rules: 7 }, undefined],
+  ['another protocol', { ...swim, protocol: 'all-to-all' }, { rules: 7 }, undefined],
+  ['a dead seed node, not yet removed', { actions: [kill] }, { rules: 8 }, 'corrected-rules'],
+  ['a dead node that is no seed', { actions: [{ ...kill, node: 4 }] }, { rules: 8 }, undefined],
   ['only a restarted monitor', { protocol: 'central', actions: [monitorRestart] }, { rules: 7 }, undefined],
 ])('an old link with %s says whether its run has changed', (_, raw, link, code) => {
   const old = { ...shared, scenario: scenarioOf(raw), ...link }

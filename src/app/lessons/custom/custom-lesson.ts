@@ -18,6 +18,7 @@ import {
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
 import { mayDifferSince } from '../../../migrations/corrections.ts'
+import { comparisonMayDiffer } from '../../../session/comparison/corrected-comparison.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
 import { type Inflate, LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
@@ -54,7 +55,11 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
       ...stop,
       scenario: withoutDefaults(scenario, registry),
     }))
-    const mayDiffer = scenarios.some((scenario) => mayDifferSince(lesson.rules, scenario))
+    const mayDiffer = stops.some(
+      ({ stop, scenario }) =>
+        mayDifferSince(lesson.rules, scenario) ||
+        comparisonMayDiffer(lesson.rules, scenario, stop.display?.twin ?? null, registry),
+    )
     return {
       title: lesson.title,
       lesson: { questions, practice: questions.at(-1) as Question },

@@ -48,6 +48,15 @@ test('a playlist keeps the name of its stored answers when a later edition write
   expect(nameUnder(6), 'its preset has other times').not.toBe(nameUnder(7))
 })
 
+test('a lesson of edition 8 warns if only the second run of a comparison may have changed', () => {
+  const warningsWith = (tFailMs: number) => {
+    const display = { twin: { changes: [{ name: 'tFailMs', value: tFailMs }] } }
+    const file = lesson({ scenario: { nodes: 8 }, asked: 200, view: 'compare', display })
+    return readCustomLesson({ rules: 8, ...file }, LOCAL_REGISTRY).value.warnings.map(({ code }) => code)
+  }
+  expect([warningsWith(1000), warningsWith(6000)]).toEqual([['corrected-rules'], []])
+})
+
 test('a lesson of an earlier edition warns if a corrected rule may change its answers', () => {
   const actions = [{ at: 200, kind: 'freeze', node: 3, forTicks: 240 }]
   const file = lesson({ scenario: { protocol: 'swim', actions }, asked: 200 })
