@@ -2,13 +2,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { mayDifferSince } from '../../src/migrations/corrections.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { digestHex } from '../../src/sim/core/records/digest.ts'
 import { readScenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { IS_FULL, someOf } from '../support/cases.ts'
-import { digestOf, play, traceOf } from '../support/play.ts'
+import { digestOf, play, scenarioOf, traceOf } from '../support/play.ts'
 import { viewStateFrom } from '../support/view-state.ts'
 
 /** How many of every ten are computed. A quick run computes one in twenty. */
@@ -50,6 +51,15 @@ const CHANGED: ReadonlyMap<number, string> = new Map(
   }).flatMap(([rule, numbers]) => numbers.map((number) => [number, rule])),
 )
 
+/** The same for edition 9, whose changes a stored run must announce. */
+const CHANGED_IN_9 = Object.values({
+  'a seed retry comes in addition to the gossip': [
+    2, 7, 8, 10, 16, 18, 19, 23, 24, 28, 32, 34, 36, 41, 44, 46, 50, 54, 64, 65, 69, 70, 71, 72, 73, 74, 84,
+    90, 95, 126, 149, 164, 176,
+  ],
+  'the ring accepts a verdict without the latest counter': [141, 170, 174],
+}).flat()
+
 describe('a published scenario', () => {
   // They were generated once and stored, so a new protocol, fault or parameter changes none of them.
   const scenarios: readonly Published[] = published('scenarios.json')
@@ -65,10 +75,17 @@ describe('a published scenario', () => {
       for (const [i, { scenario, rounds, digest }] of scenarios.slice(from, until).entries()) {
         const read = readScenario(scenario, LOCAL_REGISTRY)
         const now = read.ok && digestOf(play(read.value, rounds))
-        expect(now === digest, `number ${from + i}`).toBe(!CHANGED.has(from + i))
+        expect(now === digest, `number ${from + i}`).toBe(
+          !CHANGED.has(from + i) && !CHANGED_IN_9.includes(from + i),
+        )
       }
     },
   )
+
+  test('says that it may differ if edition 9 has changed it', () => {
+    const isSilent = (number: number) => !mayDifferSince(8, scenarioOf(scenarios[number].scenario))
+    expect(CHANGED_IN_9.filter(isSilent)).toEqual([])
+  })
 })
 
 test.each([108, 173, 195])(
@@ -91,8 +108,9 @@ describe('a published link', () => {
     expect(read).toMatchObject({ ok: true, value: { scenario, tick, digest } })
     if (!read.ok) return
     expect(viewStateFrom(read.value.viewState)).toEqual(viewStateFrom(looks))
-    // Two links report changed rules: a leave is now announced, and detectors now ignore the wall clock.
-    expect(digestAt(read.value.scenario, tick) === digest).toBe(tick !== 180 && tick !== 230)
+    // Four links report changed rules: a leave is now announced, detectors now ignore the wall clock, and two retry a
+    // seed node.
+    expect(digestAt(read.value.scenario, tick) === digest).toBe(![180, 230, 610, 51].includes(tick))
   })
 })
 

@@ -138,6 +138,12 @@ function shapeOf(report: object): object {
   return Object.fromEntries(Object.entries(report).map(([key, value]) => [key, matcherOf(value)]))
 }
 
+/** By command: the values that edition 9 has changed. These runs' short timeouts remove seed nodes. */
+const CORRECTED = {
+  run: { digest: 'f107fd0671b16048', messages: 229, delivered: 220, inFlight: 6, falseAlarms: 92 },
+  stale: { share: 0.408333 },
+}
+
 describe('commands', () => {
   const folder = mkdtempSync(join(tmpdir(), 'release-'))
   const run = (line: string) =>
@@ -163,13 +169,17 @@ describe('commands', () => {
       // The fuzzer draws from all faults and parameters, so its runs change whenever one is added.
       const expected = line.startsWith('storm') ? shapeOf(report) : report
       const table = /^(sweep|merge) /.test(line) && { rows: report.rows.map(correctRow) }
-      expect(JSON.parse(result.stdout)).toMatchObject({ ...expected, ...table, rules })
+      const actual = JSON.parse(result.stdout)
+      // The listing has gained a variable, whose declaration is one more step.
+      if (line.startsWith('follow'))
+        actual.steps = actual.steps.filter(({ code }) => !code.startsWith('const joinEnd'))
+      expect(actual).toMatchObject({ ...expected, ...table, ...CORRECTED[line.split(' ')[0]], rules })
     },
   )
 
   test('run also has the keys of commit e110200, with their values', async () => {
     const { stdout } = await run('run scenario.json --rounds 30')
-    expect(JSON.parse(stdout)).toMatchObject(release.earlierRunReport)
+    expect(JSON.parse(stdout)).toMatchObject({ ...release.earlierRunReport, ...CORRECTED.run })
   })
 
   test('merge --csv', async () => {
