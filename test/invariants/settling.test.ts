@@ -1,6 +1,6 @@
 /**
  * Every failure detector of the menu, with the settings that the page opens, is quiet without a fault, and its lists
- * settle on the truth after each fault of the menu.
+ * settle on the truth after each fault of the menu, and after sequences of ordinary acts.
  */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test } from 'vitest'
@@ -10,71 +10,56 @@ import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { IS_FULL, share, TIMEOUT_MS } from '../support/cases.ts'
 import { hear, play } from '../support/play.ts'
+import { drawSequence } from '../support/sequences.ts'
 import {
   type FaultCase,
   menuFaults,
   type OpenedCluster,
   openCluster,
   settle,
-  type WrongEntry,
+  withActions,
 } from '../support/settling.ts'
+import { LIMITS, limitsOf, unexplainedBy } from '../support/settling-limits.ts'
 
 const DETECTORS = [...DECLARATIONS.filter(detectsFailures).map(({ name }) => name), ORIGINAL_ENTRY]
 const SIZES = [5, 12, 64]
 /** The short fault ends at about the first verdicts, and the long one well after them. */
 const FAULT_ROUNDS = [12, 100]
-const MAX_ROUNDS = 600
 const QUIET_MS = 60_000
+/** As in fast-check's properties, TEST_SEED selects other random cases. */
+const FIRST_SEED = 1 + 100_000 * (Number(process.env.TEST_SEED ?? 1) - 1)
 
-interface Limit {
-  readonly entry: string
-  /** The words with which docs/protocols.md names it. */
-  readonly named: string
-  readonly faults: readonly string[]
-  /** Larger clusters than this must get over a short fault. */
-  readonly maxNodesIfShort?: number
-  /** Whether the limit accounts for a wrong entry. */
-  explains(entry: WrongEntry, all: readonly WrongEntry[], node: number): boolean
-}
+describe.each(LIMITS)('the limit “$named”', (limit) => {
+  test('is named in the manual', () => {
+    expect(readFileSync('docs/protocols.md', 'utf8').replace(/\s+/g, ' ')).toContain(limit.named)
+  })
 
-/** The limits of the algorithms themselves. */
-const LIMITS: readonly Limit[] = [
-  {
-    entry: 'swim',
-    named: 'Two members that have declared each other dead never contact each other again',
-    faults: ['partition', 'swizzle'],
-    maxNodesIfShort: 5,
-    explains: ({ observer, member, belief }, all) =>
-      isFailed(belief) &&
-      all.some((one) => one.observer === member && one.member === observer && isFailed(one.belief)),
-  },
-  {
-    entry: 'ring',
-    named: 'An announcement is sent only once',
-    faults: ['partition', 'swizzle', 'firewall'],
-    explains: ({ belief }) => isFailed(belief),
-  },
-  {
-    entry: 'central',
-    named: 'While node 0 is down, no failure is detected, not even its own',
-    faults: ['kill', 'leave'],
-    explains: ({ member }, _all, node) => node === 0 && member === 0,
-  },
-  {
-    entry: 'redis',
-    named: 'A running member that was removed stays out',
-    faults: ['remove'],
-    explains: ({ member, belief }, _all, node) => member === node && isFailed(belief),
-  },
-]
+  test.each(limit.entries)('is real in %s', async (entry) => {
+    const cluster = await openCluster(entry, limit.exampleCluster?.nodes ?? 5)
+    const run = settle({ ...withActions(cluster, limit.example), ...limit.exampleCluster })
+    expect(run).not.toBeNull()
+    expect(unexplainedBy([limit], run)).toEqual([])
+  })
+})
 
-test.each(LIMITS)(
-  'the limit of $entry is real, and the manual names it',
-  async ({ entry, named, faults }) => {
-    const cluster = await openCluster(entry, 5)
-    const fault = menuFaults(cluster, 0, 100).find(({ name }) => name === faults[0])
-    expect(settle(cluster, fault, MAX_ROUNDS)).not.toEqual([])
-    expect(readFileSync('docs/protocols.md', 'utf8').replace(/\s+/g, ' ')).toContain(named)
+describe.each(DETECTORS.flatMap((entry) => [5, 12].map((nodes) => ({ entry, nodes }))))(
+  '$entry with $nodes nodes',
+  ({ entry, nodes }) => {
+    // Relay sends a hundred times as many messages at this size.
+    const count = share(entry === ORIGINAL_ENTRY && nodes === 12 ? 30 : 300)
+    test(
+      'settles after sequences of ordinary acts',
+      async () => {
+        const cluster = await openCluster(entry, nodes)
+        const failures = Array.from({ length: count }, (_, index) => FIRST_SEED + index).flatMap((seed) => {
+          const scenario = drawSequence(cluster, seed)
+          const wrong = unexplainedBy(limitsOf(entry), settle(scenario))
+          return wrong.length > 0 ? { seed, actions: JSON.stringify(scenario.actions), wrong: wrong[0] } : []
+        })
+        expect(failures).toEqual([])
+      },
+      TIMEOUT_MS,
+    )
   },
 )
 
@@ -117,15 +102,14 @@ describe.each(CLUSTERS.filter((cluster) => IS_FULL || isSampled(cluster)))(
             (fault.lasts || rounds === FAULT_ROUNDS[0]) && (IS_FULL || nodes < 64 || isProcessFault(fault)),
         )
         expect(faults.map(({ name }) => name)).toContain('kill, restart')
-        const limits = LIMITS.filter(
-          (one) =>
-            one.entry === entry && (rounds > FAULT_ROUNDS[0] || nodes <= (one.maxNodesIfShort ?? nodes)),
-        )
-        const unsettled = faults.flatMap((fault) => {
-          const wrong = settle(cluster, fault, MAX_ROUNDS)
-          const limit = limits.find((one) => one.faults.includes(fault.name))
-          const unexplained = wrong.filter((one) => !limit?.explains(one, wrong, node))
-          return unexplained.length > 0 ? `${fault.name}: ${unexplained.length} wrong entries` : []
+        // Larger SWIM clusters must get over a short fault.
+        const limits = entry === 'swim' && rounds === FAULT_ROUNDS[0] && nodes > 5 ? [] : limitsOf(entry)
+        const unsettled = faults.flatMap(({ name, actions, endTick }) => {
+          const wrong = unexplainedBy(
+            limits.filter(({ singleFaults }) => singleFaults.includes(name)),
+            settle(withActions(cluster, actions), endTick),
+          )
+          return wrong.length > 0 ? `${name}: ${wrong.length} wrong entries` : []
         })
         expect(unsettled).toEqual([])
       },

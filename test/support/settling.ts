@@ -4,6 +4,8 @@ import { faultChoicesFor, faultContextOf } from '../../src/app/playground/faults
 import { defaultFaultDraft, parseFaultDraft } from '../../src/app/playground/faults/fault-draft.ts'
 import { defaultScenario } from '../../src/session/session.ts'
 import { classifyBelief } from '../../src/sim/core/members/truth.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import type { Host } from '../../src/sim/engine/node/host.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { openLocalRun } from './open-run.ts'
@@ -84,6 +86,7 @@ function nextMessage({ scenario, tick }: OpenedCluster, node: number) {
 
 /** The lists have settled if they stay right for this long, since a flapping entry is right now and then. */
 const STEADY_ROUNDS = 40
+const MAX_ROUNDS = 600
 
 export interface WrongEntry {
   readonly observer: number
@@ -91,25 +94,33 @@ export interface WrongEntry {
   readonly belief: number
 }
 
-/** Returns the entries that are still wrong `maxRounds` after the fault's end; none if the lists settle before. */
-export function settle(
-  { scenario: healthy }: OpenedCluster,
-  { actions, endTick }: FaultCase,
-  maxRounds: number,
-): WrongEntry[] {
+/** A run whose lists are still wrong at `tick`. */
+export interface Unsettled {
+  readonly scenario: Scenario
+  readonly tick: number
+  readonly hosts: readonly (Host | null)[]
+  readonly wrong: readonly WrongEntry[]
+}
+
+export function withActions({ scenario: healthy }: OpenedCluster, actions: readonly object[]): Scenario {
   // A join adds a node.
   const nodes = Math.max(healthy.nodes, ...actions.map(({ node = 0 }) => node + 1))
-  const scenario = scenarioOf({ ...healthy, nodes, actions })
+  return scenarioOf({ ...healthy, nodes, actions })
+}
+
+/** Returns the run if a list is still wrong `MAX_ROUNDS` after `endTick`, or null if the lists settle before. */
+export function settle(scenario: Scenario, endTick = scenario.actions.at(-1).at): Unsettled | null {
   const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
   let rightSince = 0
   for (let round = 0; round < rightSince + STEADY_ROUNDS; round++) {
-    engine.run(endTick + 1 + round * scenario.params.ticksPerRound)
+    const tick = endTick + 1 + round * scenario.params.ticksPerRound
+    engine.run(tick)
     const wrong = wrongEntries(engine.hosts)
     if (wrong.length === 0) continue
-    if (round >= maxRounds) return wrong
+    if (round >= MAX_ROUNDS) return { scenario, tick, hosts: engine.hosts, wrong }
     rightSince = round + 1
   }
-  return []
+  return null
 }
 
 function wrongEntries(hosts): WrongEntry[] {
