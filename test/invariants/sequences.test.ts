@@ -109,6 +109,13 @@ test('in a ring, a list of the dead that has no counter for a member does not un
   expect(settle(scenario)).toBeNull()
 })
 
+test('in a ring, the outdated list of the dead from a paused successor does not undo a restart', async () => {
+  const away = [act(120, 'leave', 3), act(400, 'freeze', 11), act(450, 'kill', 10)]
+  const back = [act(700, 'restart', 10), act(1000, 'restart', 3), act(1300, 'thaw', 11)]
+  const [scenario] = await runsOf('ring', 12, [...away, ...back])
+  expect(settle(scenario)).toBeNull()
+})
+
 describe('Redis', () => {
   const split = { at: 140, kind: 'partition', members: '0-5', forTicks: 220 }
 

@@ -205,13 +205,14 @@ function handle(state: RingState, { from, kind, body }: Message, env: RingEnv): 
   const list = body as Float64Array
   if (kind === BEAT || kind === HELLO)
     return handleHeartbeat(state, from, list[from] as number, kind === HELLO, env)
-  const believe = kind === GONE ? believeDead : believeLive
   for (let member = 0; member < env.nodes; member++) {
     if (list[env.nodes + member] !== MENTIONED) continue
+    const count = list[member] as number
     // A node that hears of its own death refutes it with a hello.
     if (member === env.self) state.greets ||= kind === GONE
-    else if ((list[member] as number) <= maxAcceptedStamp(env.params, env))
-      believe(state, member, list[member] as number, env)
+    else if (count > maxAcceptedStamp(env.params, env)) continue
+    else if (kind === GONE) believeDead(state, from, member, count, env)
+    else believeLive(state, member, count, env)
   }
   return []
 }
@@ -225,17 +226,27 @@ function believeLive({ stamps, heardMs, beliefs }: RingState, member: number, co
 }
 
 /**
- * Applies a verdict. A low counter alone is no reason to ignore it: a new watcher has none, and one that was paused
- * has missed the last heartbeats. So a higher counter wins only if this node watches the member itself, or if the member
- * has said hello or come back within T_fail, which may have overtaken the verdict.
+ * Whether a verdict stands although its counter is too low: a new watcher has none, and one that was paused has missed
+ * the last heartbeats. It must come from the member's watcher, and this node must have no evidence of its own: it does
+ * not watch the member, and has had no hello within T_fail that may have overtaken the verdict.
  */
-function believeDead(state: RingState, member: number, count: number, env: RingEnv): void {
-  const { stamps, heardMs, beliefs, watched } = state
-  const known = stamps[member] as number
-  const hasJustReturned = env.monotonicMs - (heardMs[member] as number) <= env.params.tFailMs
-  if (count < known && (hasJustReturned || watched.some((one) => one.member === member))) return
-  stamps[member] = Math.max(count, known)
-  beliefs[member] = DEAD
+function trustsWatcher(
+  state: RingState,
+  from: number,
+  member: number,
+  { params, monotonicMs }: RingEnv,
+): boolean {
+  const isWatcher = nearest(state, from, -1, params.watchers, params.repair).includes(member)
+  const hasJustReturned = monotonicMs - (state.heardMs[member] as number) <= params.tFailMs
+  return isWatcher && !hasJustReturned && !state.watched.some((one) => one.member === member)
+}
+
+/** Applies a verdict. On a tie of the counters, dead wins. */
+function believeDead(state: RingState, from: number, member: number, count: number, env: RingEnv): void {
+  const known = state.stamps[member] as number
+  if (count < known && !trustsWatcher(state, from, member, env)) return
+  state.stamps[member] = Math.max(count, known)
+  state.beliefs[member] = DEAD
 }
 
 function handleHeartbeat(

@@ -63,7 +63,7 @@ function onTimer() { // Tell everyone who missed a deadline.
 
 function onMessage(from, kind, list) {
   if (kind === 'gone') {
-    for (const id of membersIn(list)) receiveGone(id, list[id])
+    for (const id of membersIn(list)) receiveGone(from, id, list[id])
   } else if (kind === 'back') {
     for (const id of membersIn(list)) receiveBack(id, list[id])
   } else if (list[from] > memberList[from]) {
@@ -87,17 +87,19 @@ function isNextLiveAfter(id) { // So that only one node reacts.
   return nearest(id, FORWARD, 1, true).includes(self)
 }
 
-function receiveGone(id, counter) { // A node refutes its death.
+function receiveGone(from, id, counter) { // A node refutes its death.
   if (id === self) {
     mustSayHello = true
-  } else if (counter >= memberList[id] || !hasOwnEvidence(id)) {
+  } else if (counter >= memberList[id] || trustsWatcher(from, id)) {
     memberList[id] = max(counter, memberList[id])
     beliefs[id] = DEAD
   }
 }
 
-function hasOwnEvidence(id) { // An old counter alone is none.
-  return watched.includes(id) || elapsed() - returned[id] <= tFailMs
+function trustsWatcher(from, id) { // Even with an old counter.
+  const hasJustReturned = elapsed() - returned[id] <= tFailMs
+  if (hasJustReturned || watched.includes(id)) return false
+  return nearest(from, BACKWARD, watchers, repair).includes(id)
 }
 
 function receiveBack(id, counter) { // Needs a newer counter.
