@@ -18,9 +18,9 @@
  *
  * Not guaranteed: accuracy, since one slow or cut link makes everyone believe a healthy member dead, if only
  * until its next heartbeat. Adjacent failures are detected k at a time, T_fail apart. Announcements are
- * sent once: a node that misses one keeps its old belief, accuses its next neighbour, and is corrected by
- * that node's hello or never. The sides of a healed partition stay apart; a single isolated node returns when
- * an operator rejoins it.
+ * sent once: a node that misses one, or starts later and gets no list of the dead, keeps its old belief,
+ * accuses its next neighbour, and is corrected by that node's hello or never. The sides of a healed partition stay
+ * apart; a single isolated node returns when an operator rejoins it.
  */
 
 import { ABSENT, DEAD, LIVE } from '../core/members/belief.ts'
@@ -40,6 +40,7 @@ import {
 } from './parts/counters.ts'
 import { maxAcceptedStamp } from './parts/max-skew.ts'
 
+/** `heardMs` is when each member last said hello or came back. */
 export interface RingState extends HeartbeatState {
   /** Whether to send a hello to everyone in the next round. */
   greets: boolean
@@ -206,20 +207,46 @@ function handle(state: RingState, { from, kind, body }: Message, env: RingEnv): 
     return handleHeartbeat(state, from, list[from] as number, kind === HELLO, env)
   for (let member = 0; member < env.nodes; member++) {
     if (list[env.nodes + member] !== MENTIONED) continue
+    const count = list[member] as number
     // A node that hears of its own death refutes it with a hello.
     if (member === env.self) state.greets ||= kind === GONE
-    else if ((list[member] as number) <= maxAcceptedStamp(env.params, env))
-      believe(state, member, list[member] as number, kind === GONE ? DEAD : LIVE)
+    else if (count > maxAcceptedStamp(env.params, env)) continue
+    else if (kind === GONE) believeDead(state, from, member, count, env)
+    else believeLive(state, member, count, env)
   }
   return []
 }
 
-/** Applies an announcement. The higher counter wins; on a tie, dead wins. */
-function believe({ stamps, beliefs }: RingState, member: number, count: number, belief: number): void {
-  const known = stamps[member] as number
-  if (count < known || (count === known && belief === LIVE)) return
+/** Applies the announcement that a member is back, if its counter has risen. */
+function believeLive({ stamps, heardMs, beliefs }: RingState, member: number, count: number, env: Env): void {
+  if (count <= (stamps[member] as number)) return
   stamps[member] = count
-  beliefs[member] = belief
+  heardMs[member] = env.monotonicMs
+  beliefs[member] = LIVE
+}
+
+/**
+ * Whether a verdict stands although its counter is too low: a new watcher has none, and one that was paused has missed
+ * the last heartbeats. It must come from the member's watcher, and this node must have no evidence of its own: it does
+ * not watch the member, and has had no hello within T_fail that may have overtaken the verdict.
+ */
+function trustsWatcher(
+  state: RingState,
+  from: number,
+  member: number,
+  { params, monotonicMs }: RingEnv,
+): boolean {
+  const isWatcher = nearest(state, from, -1, params.watchers, params.repair).includes(member)
+  const hasJustReturned = monotonicMs - (state.heardMs[member] as number) <= params.tFailMs
+  return isWatcher && !hasJustReturned && !state.watched.some((one) => one.member === member)
+}
+
+/** Applies a verdict. On a tie of the counters, dead wins. */
+function believeDead(state: RingState, from: number, member: number, count: number, env: RingEnv): void {
+  const known = state.stamps[member] as number
+  if (count < known && !trustsWatcher(state, from, member, env)) return
+  state.stamps[member] = Math.max(count, known)
+  state.beliefs[member] = DEAD
 }
 
 function handleHeartbeat(
@@ -232,7 +259,9 @@ function handleHeartbeat(
   const { stamps, beliefs } = state
   if (!(count > (stamps[from] as number)) || count > maxAcceptedStamp(env.params, env)) return []
   const wasLive = beliefs[from] === LIVE
-  believe(state, from, count, LIVE)
+  stamps[from] = count
+  beliefs[from] = LIVE
+  if (isHello || !wasLive) state.heardMs[from] = env.monotonicMs
   for (const one of state.watched)
     if (one.member === from) one.deadlineMs = env.monotonicMs + env.params.tFailMs
   // Only the sender's successor responds.
