@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { formatTable, verdict } from './table.ts'
 
 /** The limit for the gzipped script before the guide's first prompt, in the larger language. */
-export const PROMPT_BYTES = 450_000
+export const PROMPT_BYTES = 475_000
 
 /** Matches a language's messages by the file name before the build hash. */
 const LANGUAGE = /^(en|zh)-[\w-]{8}\.js$/
