@@ -80,11 +80,19 @@ describe('dead seed nodes', () => {
 })
 
 const monitorMisses = [join(100, 5), act(200, 'kill', 0), act(210, 'kill', 5), act(400, 'restart', 0)]
+const watcherResumes = [
+  act(100, 'freeze', 0),
+  act(200, 'kill', 4),
+  { ...join(250, 5), through: 1 },
+  act(400, 'kill', 5),
+  act(550, 'thaw', 0),
+]
 
 test.each([
   ['ring', 'whose watcher has restarted', 2, [act(120, 'kill', 2), act(140, 'restart', 3)]],
   ['ring', 'whose watcher has just joined', 4, [act(120, 'kill', 4), join(140, 5)]],
   ['ring', 'whose watcher was paused', 4, [act(100, 'freeze', 0), act(400, 'kill', 4), act(410, 'thaw', 0)]],
+  ['ring', 'that a resumed watcher announces as back from its queued heartbeats', 4, watcherResumes],
   ['central', 'that joined late and failed while the monitor was down', 5, monitorMisses],
 ])('%s detects a member %s, and so does its listing', async (entry, _, victim, actions) => {
   const runs = await runsOf(entry, 5, actions)

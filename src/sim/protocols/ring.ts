@@ -46,6 +46,8 @@ export interface RingState extends HeartbeatState {
   greets: boolean
   /** The live predecessors that it monitors, nearest first. */
   watched: Watched[]
+  /** By member: 1 if this node's last announcement about it said that it is back. */
+  readonly announcedBack: Uint8Array
 }
 
 interface Watched {
@@ -97,6 +99,7 @@ export const ring: Protocol<RingState, typeof PARAMETERS> = {
       ...startHeartbeats(env, env.generation()),
       greets: true,
       watched: [],
+      announcedBack: new Uint8Array(env.nodes),
     }
     state.beliefs.fill(LIVE)
     watch(state, env)
@@ -187,7 +190,7 @@ function declareGone(state: RingState, env: RingEnv): Outgoing[] {
   const gone = state.watched.filter(({ deadlineMs }) => env.monotonicMs > deadlineMs)
   for (const { member } of gone) state.beliefs[member] = DEAD
   watch(state, env)
-  return gone.flatMap(({ member }) => toEveryone(state, GONE, member, env))
+  return gone.flatMap(({ member }) => announce(state, GONE, member, env))
 }
 
 function beginRound(state: RingState, env: RingEnv): Outgoing[] {
@@ -205,16 +208,17 @@ function handle(state: RingState, { from, kind, body }: Message, env: RingEnv): 
   const list = body as Float64Array
   if (kind === BEAT || kind === HELLO)
     return handleHeartbeat(state, from, list[from] as number, kind === HELLO, env)
+  const outgoing: Outgoing[] = []
   for (let member = 0; member < env.nodes; member++) {
     if (list[env.nodes + member] !== MENTIONED) continue
     const count = list[member] as number
     // A node that hears of its own death refutes it with a hello.
     if (member === env.self) state.greets ||= kind === GONE
     else if (count > maxAcceptedStamp(env.params, env)) continue
-    else if (kind === GONE) believeDead(state, from, member, count, env)
+    else if (kind === GONE) outgoing.push(...believeDead(state, from, member, count, env))
     else believeLive(state, member, count, env)
   }
-  return []
+  return outgoing
 }
 
 /** Applies the announcement that a member is back, if its counter has risen. */
@@ -241,12 +245,22 @@ function trustsWatcher(
   return isWatcher && !hasJustReturned && !state.watched.some((one) => one.member === member)
 }
 
-/** Applies a verdict. On a tie of the counters, dead wins. */
-function believeDead(state: RingState, from: number, member: number, count: number, env: RingEnv): void {
+/**
+ * Applies a verdict. On a tie of the counters, dead wins. A node that had announced the member as back corrects that,
+ * since the heartbeat may have been an old one that was queued during a pause.
+ */
+function believeDead(
+  state: RingState,
+  from: number,
+  member: number,
+  count: number,
+  env: RingEnv,
+): Outgoing[] {
   const known = state.stamps[member] as number
-  if (count < known && !trustsWatcher(state, from, member, env)) return
+  if (count < known && !trustsWatcher(state, from, member, env)) return []
   state.stamps[member] = Math.max(count, known)
   state.beliefs[member] = DEAD
+  return state.announcedBack[member] === 1 ? announce(state, GONE, member, env) : []
 }
 
 function handleHeartbeat(
@@ -267,13 +281,19 @@ function handleHeartbeat(
   // Only the sender's successor responds.
   if (nearest(state, from, 1, 1, true)[0] !== env.self) return []
   if (isHello) return sendDeadList(state, from)
-  return wasLive ? [] : toEveryone(state, BACK, from, env)
+  return wasLive ? [] : announce(state, BACK, from, env)
 }
 
 /** Answers a hello with the list of dead members. */
 function sendDeadList(state: RingState, to: number): Outgoing[] {
   const dead = [...state.beliefs.keys()].filter((member) => state.beliefs[member] === DEAD)
   return dead.length === 0 ? [] : [messageAbout(to, GONE, dead, state)]
+}
+
+/** Tells everyone that another member is gone or back. */
+function announce(state: RingState, kind: number, member: number, env: Env): Outgoing[] {
+  state.announcedBack[member] = Number(kind === BACK)
+  return toEveryone(state, kind, member, env)
 }
 
 function toEveryone(state: RingState, kind: number, about: number, env: Env): Outgoing[] {

@@ -5,6 +5,7 @@ const INCLUDED = 1
 let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(LIVE)
 let returned = perMember(0) // When it said hello or came back.
+let announcedBack = perMember(0) // 1 if this node said so last.
 let watched = [] // The predecessors that this node monitors.
 let deadlines = perMember(0) // When each counts as dead.
 let mustSayHello = true
@@ -93,6 +94,7 @@ function receiveGone(from, id, counter) { // A node refutes its death.
   } else if (counter >= memberList[id] || trustsWatcher(from, id)) {
     memberList[id] = max(counter, memberList[id])
     beliefs[id] = DEAD
+    if (announcedBack[id] === 1) broadcast('gone', id) // Correct that.
   }
 }
 
@@ -110,6 +112,7 @@ function receiveBack(id, counter) { // Needs a newer counter.
 }
 
 function broadcast(kind, id) {
+  announcedBack[id] = kind === 'back' ? 1 : 0
   for (const to of range(nodes)) sendEntries(to, kind, [id])
 }
 
