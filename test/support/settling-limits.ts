@@ -1,6 +1,5 @@
 /** The limits of the algorithms themselves: the causes for which a list may stay wrong for good. */
 import { ORIGINAL_ENTRY } from '../../src/session/original-system.ts'
-import { absentNodes } from '../../src/sim/core/actions/schedule.ts'
 import { DEAD, isFailed, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import { perObject } from '../../src/sim/core/per-object.ts'
 import { findProtocol, type Message } from '../../src/sim/core/protocol.ts'
@@ -9,7 +8,7 @@ import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { MONITOR } from '../../src/sim/protocols/central.ts'
 import { quorumOf } from '../../src/sim/protocols/redis/failure-detection.ts'
 import { hear } from './play.ts'
-import type { Unsettled, WrongEntry } from './settling.ts'
+import { settle, type Unsettled, type WrongEntry, withActions } from './settling.ts'
 
 interface Limit {
   /** The entries of the protocol menu that have it. */
@@ -59,7 +58,7 @@ export const LIMITS: readonly Limit[] = [
     ],
     exampleCluster: { nodes: 12, seed: 505 },
     singleFaults: [],
-    explains: ({ member }, run) => !run.hosts[member] && historyOf(run).revived.has(member),
+    explains: ({ member }, run) => !run.hosts[member] && wasHeardLate(member, run),
   },
   {
     entries: ['swim'],
@@ -96,7 +95,7 @@ export const LIMITS: readonly Limit[] = [
     named: 'While node 0 is down, no failure is detected, not even its own',
     example: [kill(MONITOR)],
     singleFaults: ['kill', 'leave'],
-    explains: (_entry, { hosts }) => hosts[MONITOR] === null,
+    explains: (_entry, run) => run.hosts[MONITOR] === null && settlesWithMonitor(run),
   },
   {
     entries: ['redis'],
@@ -122,11 +121,9 @@ export const LIMITS: readonly Limit[] = [
     example: [split, { at: 210, kind: 'join', node: 5, through: 0 }, heal],
     singleFaults: [],
     explains({ observer, member, belief }, run) {
-      const newcomers = absentNodes(run.scenario.actions, LOCAL_REGISTRY.faults)
       const informants = reachedFrom(observer, (node) => (run.hosts[node] ? believedIn(run, node, LIVE) : []))
-      return (
-        belief === UNKNOWN && (newcomers.has(observer) || newcomers.has(member)) && !informants.has(member)
-      )
+      const isApart = belief === UNKNOWN && !informants.has(member)
+      return isApart && [observer, member].some((node) => wasJoinDisturbed(node, run))
     },
   },
 ]
@@ -184,16 +181,57 @@ function isDueToFaults({ observer, member, belief }: WrongEntry, run: Unsettled)
   )
 }
 
+/** Whether the lists settle once the central monitor is restarted. */
+const settlesWithMonitor = perObject(({ scenario, tick }: Unsettled) => {
+  const restart = { at: tick, kind: 'restart', node: MONITOR }
+  return settle(withActions({ scenario }, [...scenario.actions, restart])) === null
+})
+
+/**
+ * Whether a member's counter first returned to a node that had removed it because another node had got it too late. A node
+ * sends a counter for T_fail, and keeps it for T_cleanup.
+ */
+function wasHeardLate(member: number, run: Unsettled): boolean {
+  const { tFailMs, tCleanupMs, roundMs, ticksPerRound } = run.scenario.params
+  const marginTicks = ((Number(tCleanupMs) - Number(tFailMs)) / roundMs) * ticksPerRound
+  const learned = historyOf(run).learned.filter((one) => one.member === member)
+  const lastStamp = Math.max(...learned.map(({ stamp }) => stamp))
+  const last = learned.filter(({ stamp }) => stamp === lastStamp)
+  const returns = last.findIndex(
+    ({ process }, index) => last.findIndex((one) => one.process === process) < index,
+  )
+  return returns > 0 && last[returns - 1].tick - last[0].tick > marginTicks
+}
+
+/** Whether a message between a new node and its contact was lost, one of them stopped, or the contact is such a node. */
+function wasJoinDisturbed(node: number, run: Unsettled): boolean {
+  const { actions } = run.scenario
+  const join = actions.find((action) => action.kind === 'join' && action.node === node)
+  if (!join) return false
+  const pair = [node, join.through]
+  const hasStopped = actions.some(
+    (action) =>
+      action.at >= join.at &&
+      ['kill', 'leave', 'restart', 'freeze'].includes(action.kind) &&
+      pair.includes(action.node),
+  )
+  const { lossyLinks } = historyOf(run)
+  const hasLost = lossyLinks.has(pair.join(' ')) || lossyLinks.has(pair.toReversed().join(' '))
+  return hasStopped || hasLost || wasJoinDisturbed(join.through, run)
+}
+
 /** Plays the run again, with its events. */
-const historyOf = perObject(({ scenario, tick: endTick }: Unsettled) => {
+const historyOf = perObject(({ scenario, hosts, tick: endTick }: Unsettled) => {
   const { entries, messageKinds } = findProtocol(scenario, LOCAL_REGISTRY)
   const lossTicks = new Set<number>()
   /** The ring's announcements, and the members about which the network has lost one. */
   const sent: Message[] = []
   const lostAbout = new Set<number>()
-  const revived = new Set<number>()
+  /** As `sender receiver`. */
+  const lossyLinks = new Set<string>()
   const onTransmit = (message: Message, isLost: boolean): void => {
     if (isLost) lossTicks.add(message.sentTick)
+    if (isLost) lossyLinks.add(`${message.from} ${message.to}`)
     if (!['gone', 'hello', 'back'].includes(messageKinds[message.kind].name)) return
     sent.push(message)
     if (isLost) for (const { member } of entries(message.body, message.kind)) lostAbout.add(member)
@@ -202,14 +240,20 @@ const historyOf = perObject(({ scenario, tick: endTick }: Unsettled) => {
   const verdictTicks = new Map<string, number>()
   /** By node: the messages that its current process has read. */
   const read: Set<string>[] = []
+  const startTicks: number[] = []
+  const learned: { tick: number; process: string; member: number; stamp: number }[] = []
   hear(createLocalEngine({ scenario, registry: LOCAL_REGISTRY, onTransmit }).run(endTick), {
-    up(_tick, node) {
+    up(tick, node) {
       read[node] = new Set()
+      startTicks[node] = tick
+    },
+    learn(tick, observer, member, stamp) {
+      if (!hosts[member])
+        learned.push({ tick, process: `${observer} ${startTicks[observer]}`, member, stamp })
     },
     deliver: (_tick, from, seq, to) => read[to].add(`${from} ${seq}`),
     judge(tick, observer, member, from, to) {
       if (isFailed(to) && from !== STALE) verdictTicks.set(`${observer} ${member}`, tick)
-      if (from === REMOVED && to === LIVE && tick > scenario.actions.at(-1).at) revived.add(member)
     },
   })
   /** As `receiver kind member`: the ring's announcements whose latest copy the receiver has not read. */
@@ -220,5 +264,5 @@ const historyOf = perObject(({ scenario, tick: endTick }: Unsettled) => {
       if (read[to]?.has(`${from} ${seq}`)) missed.delete(key)
       else missed.add(key)
     }
-  return { verdictTicks, lossTicks, revived, lostAbout, missed }
+  return { verdictTicks, lossTicks, lossyLinks, learned, lostAbout, missed }
 })

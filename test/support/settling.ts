@@ -102,7 +102,10 @@ export interface Unsettled {
   readonly wrong: readonly WrongEntry[]
 }
 
-export function withActions({ scenario: healthy }: OpenedCluster, actions: readonly object[]): Scenario {
+export function withActions(
+  { scenario: healthy }: Pick<OpenedCluster, 'scenario'>,
+  actions: readonly object[],
+): Scenario {
   // A join adds a node.
   const nodes = Math.max(healthy.nodes, ...actions.map(({ node = 0 }) => node + 1))
   return scenarioOf({ ...healthy, nodes, actions })
