@@ -1,5 +1,6 @@
 /** The commands for links, files and exports. */
 
+import { mayDifferSince } from '../../migrations/corrections.ts'
 import { scheduleOf } from '../../sim/core/actions/schedule.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
@@ -117,6 +118,10 @@ export function createShareCommands(
       const resumed = saved.visits?.map((visit) => renumberVisit(visit, branch - saved.branch))
       if (resumed) store.set({ visits: [...visits, ...resumed] })
       await openShared({ ...saved, scenario })
+      // The digest vouches only for the branch that is shown.
+      const others = saved.branches.filter((other) => other.scenario !== scenario)
+      if (!store.get().error && others.some((other) => mayDifferSince(saved.rules, other.scenario)))
+        reportError(err('corrected-rules'))
       return ok(saved)
     })
   }

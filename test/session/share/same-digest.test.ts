@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { rootBranch } from '../../../src/session/branches.ts'
 import { checkSharedDigest, type SharedRun } from '../../../src/session/share/link.ts'
 import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
+import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const [here, there] = ['0123456789abcdef', 'fedcba9876543210']
@@ -76,3 +78,18 @@ test('an old link to a central monitor warns of a fault until the end of the sec
     warningFor({ protocol: 'central', params: { ticksPerRound: 10 }, actions: [{ ...kill, at }] })
   expect([19, 20].map(killingAt)).toEqual(['corrected-rules', undefined])
 })
+
+test.each([
+  [8, 3, 'corrected-rules'],
+  [8, 4, undefined],
+  [RULES_EDITION, 3, undefined],
+])(
+  'a run of edition %i with a kill of n%i in a branch that is not shown gives the notice %s',
+  async (rules, node, code) => {
+    const run = openLocalRun(scenarioOf({}))
+    const saved = run.saved()
+    const branches = [...saved.branches, rootBranch(1, scenarioOf({ actions: [{ ...kill, node }] }))]
+    expect((await run.openSaved({ ...saved, branches, rules })).ok).toBe(true)
+    expect(run.store.get().error?.code).toBe(code)
+  },
+)
