@@ -11,7 +11,7 @@ import { explainedObserverOf, observerChoiceOf, observersOf } from '../../src/mo
 import { causesOf } from '../../src/model/why/path.ts'
 import { numberedHops, readWhy } from '../../src/model/why/sentences.ts'
 import { topicOf } from '../../src/session/topic/topic.ts'
-import { isFailed, LIVE, STALE, SUSPECT } from '../../src/sim/core/members/belief.ts'
+import { isFailed, isSuspectedOrFailed, LIVE, STALE, SUSPECT } from '../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createFrameReader } from '../../src/sim/trace/derived.ts'
@@ -90,6 +90,10 @@ function checkCauses(run, observer, member) {
         own.some((act) => act.kind === 'down') && flightOf(cause.hops[0]).sentTick === tick,
       stopped: () => !isRunningAt(tick + 1) && (tick === 0 || isRunningAt(tick) || own.length > 0),
       restarted: () => own.some((act) => act.kind === 'up'),
+      remembered() {
+        const stop = acts.findLast((act) => act.kind === 'down' && act.node === node && act.tick <= tick)
+        return own.some((act) => act.kind === 'up') && isSuspectedOrFailed(entryAt(stop.before, node).belief)
+      },
       resumed: () => !isRunningAt(tick) && own.length > 0,
       reached: () => actOf(relayed.at(-1)).tick === tick && node === observer,
       lost: () => flightOf(cause.hops[0]).sentTick === tick && actOf(cause.hops[0]).tick <= ticks.at(-1),
@@ -107,6 +111,7 @@ function checkCauses(run, observer, member) {
       const named = [...(cause.from === null ? [] : [cause.from]), ...cause.through]
       expect(named, 'it names the last senders').toEqual(senders.slice(senders.length - named.length))
       expect(cause.through, 'the member is no relay').not.toContain(member)
+      expect(cause.through, 'nor is the observer').not.toContain(observer)
     }
   }
 
@@ -248,6 +253,29 @@ const SCENES = [
   ['a central monitor', 200, { protocol: 'central', params: {}, actions: [kill(80)] }, 7],
   ['φ accrual', 400, { protocol: 'phi', params: {}, actions: [kill(100)] }, 7],
   ['Redis', 200, { protocol: 'redis', params: { nodeTimeoutMs: 2000 }, actions: [kill(100)] }, 7],
+  [
+    'a verdict that Redis has saved',
+    300,
+    { protocol: 'redis', params: { nodeTimeoutMs: 2000 }, actions: [kill(100), restart(290, 7)] },
+    7,
+    3,
+  ],
+  [
+    'a monitor that is reminded of a late joiner',
+    440,
+    {
+      protocol: 'central',
+      params: {},
+      actions: [
+        { at: 100, kind: 'join', node: 11, through: 0 },
+        kill(200, 0),
+        kill(210, 11),
+        restart(400, 0),
+      ],
+    },
+    0,
+    11,
+  ],
 ]
 
 test('the sentences of typical scenes', async () => {

@@ -13,6 +13,8 @@ export const enWhy = ({ list, number }: Format) => {
   const stoppedUntil = (verb: string, back: string) => (member: number, time: string) =>
     `${n(member)} ${verb}, and ${back} at ${time}.`
   const after = (time: string | null): string => (time === null ? '' : ` in ${time}`)
+  const relays = (through: readonly number[]): string =>
+    through.length > MAX_NAMED_RELAYS ? `${number(through.length)} nodes` : list(through.map(n))
   return {
     menu: 'The node to explain',
     now: 'now',
@@ -32,6 +34,8 @@ export const enWhy = ({ list, number }: Format) => {
     saidGoodbye: (member: number, to: number) => `${n(member)} left, and said goodbye to ${n(to)}.`,
     resumed: (node: number) => `${n(node)} resumed after a pause, and checked its timers first.`,
     restarted: (node: number) => `${n(node)} restarted.`,
+    remembered: (node: number, isSuspicion: boolean) =>
+      `${n(node)} restarted, and read the ${isSuspicion ? 'suspicion' : 'verdict'} from its saved list.`,
     lost: (from: number, to: number, stamp: string) =>
       `${n(from)} sent ${n(to)} a newer ${stamp}, but it was lost.`,
     stopped: {
@@ -56,11 +60,10 @@ export const enWhy = ({ list, number }: Format) => {
     /** A clause, which `end` or `so` completes. */
     reached(update: string, node: number, through: readonly number[], from: number | null): string {
       const arrived = `${update} reached ${n(node)}${from === null ? '' : ` from ${n(from)}`}`
-      if (through.length === 0) return arrived
-      const relays =
-        through.length > MAX_NAMED_RELAYS ? `${number(through.length)} nodes` : list(through.map(n))
-      return `${arrived} through ${relays}`
+      return through.length === 0 ? arrived : `${arrived} through ${relays(through)}`
     },
+    returned: (update: string, node: number, through: readonly number[]) =>
+      `${update}, which ${n(node)} no longer held, came back to it through ${relays(through)}`,
     end: (clause: string) => `${clause}.`,
     so: (clause: string, node: number, member: number, isSuspicion: boolean) =>
       `${clause}, so ${decides(node, member, isSuspicion)}.`,

@@ -14,6 +14,8 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
   const stoppedUntil = (verb: string, back: string) => (member: number, time: string) =>
     `${n(member)} ${verb}，到 ${time}时${back}。`
   const after = (time: string | null): string => (time === null ? '' : `在 ${time}后`)
+  const relays = (through: readonly number[]): string =>
+    through.length > MAX_NAMED_RELAYS ? `${number(through.length)} 个节点` : `${through.map(n).join('、')} `
   return {
     menu: '要解释的节点',
     now: '现在',
@@ -31,6 +33,8 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
     saidGoodbye: (member, to) => `${n(member)} 离开，并向 ${n(to)} 告别。`,
     resumed: (node) => `${n(node)} 结束暂停，先检查了计时器。`,
     restarted: (node) => `${n(node)} 重启。`,
+    remembered: (node, isSuspicion) =>
+      `${n(node)} 重启，从保存的列表中读出了这一${isSuspicion ? '怀疑' : '判定'}。`,
     lost: (from, to, stamp) => `${n(from)} 向 ${n(to)} 发出更新的${stamp}，但消息丢失。`,
     stopped: {
       kill: stopped('被终止'),
@@ -54,12 +58,10 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
     reached(update, node, through, from) {
       const source = from === null ? '' : `由 ${n(from)} `
       if (through.length === 0) return `${update}${source}${source ? '传给' : '到达'} ${n(node)}`
-      const relays =
-        through.length > MAX_NAMED_RELAYS
-          ? `${number(through.length)} 个节点`
-          : `${through.map(n).join('、')} `
-      return `${update}${source}经 ${relays}传到 ${n(node)}`
+      return `${update}${source}经 ${relays(through)}传到 ${n(node)}`
     },
+    returned: (update, node, through) =>
+      `${update}在 ${n(node)} 处已不存在，又经 ${relays(through)}传回 ${n(node)}`,
     end: (clause) => `${clause}。`,
     so: (clause, node, member, isSuspicion) => `${clause}，于是 ${decides(node, member, isSuspicion)}。`,
     soGone: (clause, node, member) => `${clause}，于是 ${n(node)} 不再认为 ${n(member)} 存活。`,

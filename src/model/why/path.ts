@@ -36,6 +36,8 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
       readonly content: Update
       readonly from: number | null
       readonly through: readonly number[]
+      /** Whether the node had passed the update on, and lost it since. `through` then lists only the way back. */
+      readonly hasReturned: boolean
     }
   | { readonly kind: 'pinged'; readonly lost: 'ping' | 'ack' | null }
   | {
@@ -44,6 +46,8 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
       readonly helpers: number
       readonly wasPaused: boolean
     }
+  /** The node restarted with the belief in its saved list. */
+  | { readonly kind: 'remembered'; readonly belief: number }
   /** The node changed its belief by itself. */
   | { readonly kind: 'unrefuted' | 'counted' | 'ran-script'; readonly belief: number }
   | {
@@ -132,7 +136,7 @@ function causesOfAccusation(source: Source, entry: EntryChange): Cause[] {
   const isSame = ({ belief, stamp }: EntryChange): boolean =>
     entry.belief === SUSPECT ? belief === SUSPECT && stamp === entry.stamp : isFailed(belief)
   const onset = findChange(entry, (_, previous) => !isSame(previous))
-  if (!onset) return []
+  if (!onset) return causesOfMemory(run, entry)
   const { tick, node, belief } = onset
   if (run.schedule.scenario.code) {
     const held = watches(run, node, member) && onset.previous ? causesOfStamp(source, onset.previous) : []
@@ -155,7 +159,16 @@ function causesOfAccusation(source: Source, entry: EntryChange): Cause[] {
   const decision = origin ? causesOfDecision(source, origin, false) : []
   const received = arrivalCause(source, onset, hops, 0)
   // The first sender is the node that made the decision, so do not list it as a relay too.
-  return [...decision, decision.length > 0 ? { ...received, through: received.through.slice(1) } : received]
+  const namesDecider = decision.length > 0 && !received.hasReturned
+  return [...decision, namesDecider ? { ...received, through: received.through.slice(1) } : received]
+}
+
+/** Explains an accusation that a node has held since it restarted. A script may start with any list. */
+function causesOfMemory({ schedule }: Run, entry: EntryChange): Cause[] {
+  let start: EntryChange | null = entry
+  while (start && start.cause !== 'up') start = start.previous
+  if (!start || schedule.scenario.code) return []
+  return [{ kind: 'remembered', tick: start.tick, node: start.node, belief: start.belief, hops: [] }]
 }
 
 /**
@@ -250,10 +263,11 @@ function arrivalCause(
 ): Cause & { kind: 'reached' } {
   const content = hops[0]?.content as Update
   const senders = hops.slice(first).map(({ from }) => from)
-  const namesSource = first === 0 && (hops.length === 1 || senders[0] === member)
+  const hasReturned = senders.includes(node)
+  const namesSource = !hasReturned && first === 0 && (hops.length === 1 || senders[0] === member)
   const from = namesSource ? (senders[0] as number) : null
-  const through = namesSource ? senders.slice(1) : senders
-  return { kind: 'reached', tick, node, content, from, through, hops: hops.slice(first) }
+  const through = senders.slice(namesSource ? 1 : senders.lastIndexOf(node) + 1)
+  return { kind: 'reached', tick, node, content, from, through, hasReturned, hops: hops.slice(first) }
 }
 
 /** Finds the message that caused a change; undefined if it is too old, or its round is evicted or flooded. */

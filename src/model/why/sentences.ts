@@ -85,6 +85,8 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
     case 'resumed':
     case 'restarted':
       return why[cause.kind](node)
+    case 'remembered':
+      return why.remembered(node, cause.belief === SUSPECT)
     case 'lost':
       return why.lost(node, receiver(), stamp)
     case 'stopped': {
@@ -101,7 +103,9 @@ function describeCause(source: Source, cause: Cause, isDecisive: boolean): strin
     case 'reached': {
       const update =
         cause.content === 'stamp' ? why.stampOf(member, stamp) : why.updates[cause.content](member)
-      const clause = why.reached(update, node, cause.through, cause.from)
+      const clause = cause.hasReturned
+        ? why.returned(update, node, cause.through)
+        : why.reached(update, node, cause.through, cause.from)
       if (!isDecisive) return why.end(clause)
       return cause.content === 'gone' ? why.soGone(clause, node, member) : why.so(clause, node, member, false)
     }
