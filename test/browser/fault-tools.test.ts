@@ -17,6 +17,16 @@ async function splitAndHeal(page: Page): Promise<void> {
   ])
 }
 
+test('Split divides the running nodes, not the dead from the living', async ({ page }) => {
+  await openPage(page)
+  for (const node of [0, 1, 2, 3, 4, 5]) await call(page, 'act', { kind: 'kill', node })
+  await call(page, 'step', 1)
+  await button(page, 'Split').click()
+  await expect
+    .poll(async () => (await actionsOf(page)).at(-1))
+    .toMatchObject({ kind: 'partition', members: '0-8' })
+})
+
 test('a presenter splits, heals and ends any fault, with no menu left open', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await openPage(page)

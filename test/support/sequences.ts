@@ -3,8 +3,8 @@ import { lossEdits } from '../../src/app/playground/controls/loss.ts'
 import { type ActionEdit, withEdits } from '../../src/session/commands/edit-actions.ts'
 import { scheduleOf } from '../../src/sim/core/actions/schedule.ts'
 import { createRng } from '../../src/sim/core/math/rng.ts'
-import { firstHalf } from '../../src/sim/core/members/member-set.ts'
 import type { Truth } from '../../src/sim/core/members/truth.ts'
+import { firstRunningHalf } from '../../src/sim/core/members/truth.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { OpenedCluster } from './settling.ts'
@@ -75,7 +75,7 @@ export function drawSequence({ scenario: healthy, tick: firstTick }: OpenedClust
         return inject({ kind: 'join', node: truths.push('up') - 1, through: running[0] })
       case 'split':
         isFaulty = true
-        return inject({ kind: 'partition', members: firstHalf(truths.length) })
+        return inject({ kind: 'partition', members: firstRunningHalf(truths) })
       case 'loss':
         isFaulty = true
         return edit(lossEdits(scheduleOf(scenario, LOCAL_REGISTRY.faults), tick, oneOf(LOSS_PERCENTS)))

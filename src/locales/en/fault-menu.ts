@@ -25,7 +25,7 @@ export const enFaultMenu = ({ plural, number }: Format) => {
       restart: 'Restart',
       resume: 'Resume',
       split: 'Split',
-      splitTitle: 'Partition the cluster into two halves',
+      splitTitle: 'Partition the running nodes into two halves',
       heal: 'Heal',
       healAll: 'Heal all links',
       correct: 'Correct',

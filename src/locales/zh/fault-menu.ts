@@ -26,7 +26,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       restart: '重启',
       resume: '恢复运行',
       split: '分区',
-      splitTitle: '把集群分成互不连通的两半',
+      splitTitle: '把运行中的节点分成互不连通的两半',
       heal: '恢复连通',
       healAll: '恢复所有链路',
       correct: '校准',

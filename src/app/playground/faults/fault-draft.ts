@@ -2,7 +2,7 @@
 
 import type { RunHandle } from '../../../session/session.ts'
 import type { Fault } from '../../../sim/core/actions/fault.ts'
-import { firstHalf } from '../../../sim/core/members/member-set.ts'
+import { firstRunningHalf } from '../../../sim/core/members/truth.ts'
 import {
   defaultOf,
   type Parameter,
@@ -71,7 +71,7 @@ function defaultValue(
   draft: FaultDraft,
   context: FaultContext,
 ): ParameterValue {
-  if (field.kind === 'members' && field.proper) return firstHalf(context.nodes)
+  if (field.kind === 'members' && field.proper) return firstRunningHalf(context.truths)
   if (field.kind !== 'number' || field.unit !== 'member') return defaultOf(field, {})
   if (field.name === fault.newcomer) return nextJoiningNode(context)
   const taken = fault.apart?.map((name) => draft[name]) ?? []

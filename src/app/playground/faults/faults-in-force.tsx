@@ -5,7 +5,7 @@ import { useId } from 'react'
 import { faultsInForce } from '../../../model/faults-in-force.ts'
 import { useLive, useViewState } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { firstHalf } from '../../../sim/core/members/member-set.ts'
+import { firstRunningHalf } from '../../../sim/core/members/truth.ts'
 import { ignoreSecondClick } from '../../../ui/controls/double-click.ts'
 import { labelWidth } from '../../../ui/draw/text-width.ts'
 import { useWidth } from '../../../ui/hooks/use-width.ts'
@@ -13,6 +13,7 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { closeMenu, Menu } from '../../../ui/overlays/menu.tsx'
+import { faultContextOf } from './fault-choices.ts'
 
 /** As wide as the padding and the gaps of a chip or a button, at any font size. */
 const PADDING = ' '.repeat(12)
@@ -78,7 +79,9 @@ export function FaultsInForce({ run: handle }: RunProps) {
           type="button"
           className="split-button"
           title={splitTitle}
-          onClick={perform(() => run.inject({ kind: 'partition', members: firstHalf(nodes) }))}
+          onClick={perform(() =>
+            run.inject({ kind: 'partition', members: firstRunningHalf(faultContextOf(run).truths) }),
+          )}
         >
           {split}
         </button>

@@ -2,6 +2,7 @@
 
 import type { ProcessChange } from '../actions/fault.ts'
 import { LIVE, SUSPECT, UNKNOWN } from './belief.ts'
+import { firstHalf, formatMembers } from './member-set.ts'
 
 /** A node's actual state. A frozen node exists but cannot respond. */
 export type Truth = 'up' | 'frozen' | 'down'
@@ -51,4 +52,11 @@ export function truthAfter(before: Truth, { does }: ProcessChange): Truth {
     case 'write':
       return before
   }
+}
+
+/** Returns the first members, as a member set that holds half of those that are not down. */
+export function firstRunningHalf(truths: readonly Truth[]): string {
+  const running = [...truths.keys()].filter((node) => truths[node] !== 'down')
+  const last = running[Math.floor(running.length / 2) - 1]
+  return last === undefined ? firstHalf(truths.length) : formatMembers(Array(last + 1).keys())
 }
