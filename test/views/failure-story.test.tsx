@@ -58,7 +58,7 @@ test('a verdict that outlasts a restart is out of date, and no false positive', 
 test('a node restarts before it is detected', async () => {
   const { figures } = await pageAt(open(OPENING, act('kill', 100), act('restart', 120)), 400)
   expect(figures).toBe(
-    `Detection so far | 0 of 4 | presume n3 dead | ${NONE} | Detection of n3: it restarted before any node presumed it dead.`,
+    `Before its restart | 0 of 4 | presumed n3 dead | ${NONE} | Detection of n3: it restarted before any node presumed it dead.`,
   )
 })
 

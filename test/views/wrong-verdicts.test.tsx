@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { en as t } from '../../src/locales/en.ts'
 import { wrongVerdict } from '../../src/model/cluster.ts'
 import { timelineMarks } from '../../src/model/event-marks.ts'
+import { readMemberLists } from '../../src/model/lists/rows.ts'
 import { eventIcon } from '../../src/model/simulated/event-filter.ts'
 import { describedEvents } from '../../src/model/simulated/seen-events.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
@@ -79,8 +80,33 @@ test('a healed SWIM cluster says why it stays split, also after a kill', async (
   const run = openLocalRun(scenarioOf({ protocol: 'swim', nodes: 5, actions }))
   await drawAt(run, 1800)
   expect((await drawGraph(run)).input.cluster.caption().text).toBe(
-    'The network works, but the cluster is split: 2 + 2 nodes. SWIM soon stops contacting a member that it has declared dead.',
+    'The network works, but the cluster is split: 2 + 2 nodes. Nodes soon stop contacting a member that they have declared dead.',
   )
+})
+
+test.each([
+  ['timestamps', [0, 1, 2], /3 \+ 6 nodes. The seed nodes that could bring the sides together are down.$/],
+  ['timestamps', [0, 1], /4 \+ 6 nodes. Everyone still knows the seed nodes/],
+  ['ring', [], /6 \+ 6 nodes. Nodes soon stop contacting/],
+])(
+  'after a heal, %s with the dead nodes %j says what keeps the sides apart',
+  async (protocol, dead, caption) => {
+    const kills = dead.map((node) => ({ ...KILL, node }))
+    const actions = [...kills, { ...SPLIT, at: 600, members: '0-5' }, { at: 2000, kind: 'heal' }]
+    const run = openLocalRun(scenarioOf({ protocol, nodes: 12, actions }))
+    await drawAt(run, 2001)
+    expect((await drawGraph(run)).input.cluster.caption().text).toMatch(caption)
+  },
+)
+
+test('the rule of a central monitor says when the monitor is down', async () => {
+  const run = openLocalRun(scenarioOf({ protocol: 'central', nodes: 5, actions: [{ ...KILL, node: 0 }] }))
+  const rules = []
+  for (const tick of [50, 70]) {
+    await drawAt(run, tick)
+    rules.push(readMemberLists(run, t).explanation)
+  }
+  expect(rules).toEqual([t.sentences.rules.monitor, t.sentences.rules.monitorDown])
 })
 
 describe('with a short timeout', () => {

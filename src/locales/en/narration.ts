@@ -16,10 +16,11 @@ export interface Failure {
 
 /** What the sides of a healed partition wait for. */
 const AWAITED = {
-  nothing: 'SWIM soon stops contacting a member that it has declared dead.',
+  nothing: 'Nodes soon stop contacting a member that they have declared dead.',
   message: 'The sides are waiting to hear from each other.',
   removal: 'Stale members get no calls. Seed nodes are retried, but only once they have been removed.',
   seed: 'Everyone still knows the seed nodes, so one call to a seed can bring the sides together.',
+  restart: 'The seed nodes that could bring the sides together are down.',
 }
 
 export const enNarration = ({ list, number, plural, seconds }: Format) => {

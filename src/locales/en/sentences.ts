@@ -100,6 +100,7 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
       redis: (timeout: string): string =>
         `No answer for ${timeout} is a suspicion. A verdict takes a majority.`,
       monitor: 'Only the monitor has timers. The others adopt its verdicts.',
+      monitorDown: 'Only the monitor has timers. While it is down, nothing is detected.',
       ring: 'A node watches those before it, and tells all if one is silent.',
       partition: 'A node cannot tell a cut from a crash: it gets only silence.',
     },

@@ -4,10 +4,11 @@ import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 const AWAITED = {
-  nothing: 'SWIM 判定某个成员失效后，不久便不再联系它。',
+  nothing: '节点判定某个成员失效后，不久便不再联系它。',
   message: '各分区都在等待另一侧的消息。',
   removal: '过期的成员不会被联系。种子节点要等被移除之后，才会被重试。',
   seed: '大家仍然知道种子节点，联系一次种子节点就可能让各分区重新合并。',
+  restart: '能让各分区重新合并的种子节点都已宕机。',
 }
 
 /** A suspicion can still be refuted, so a wrong one is no false positive (误报). */

@@ -78,6 +78,7 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
       probe: '探测得不到应答时，即判定该成员失效。',
       redis: (timeout) => withSpaces`${timeout}无应答只是怀疑，多数节点同意才判定失效。`,
       monitor: '只有监控节点等待心跳，其他节点沿用它的结论。',
+      monitorDown: '只有监控节点等待心跳。它宕机期间，任何故障都检测不到。',
       ring: '节点等待前面节点的心跳。心跳停止，就告知所有节点。',
       partition: '节点无法区分网络中断与宕机：两种情况下都收不到消息。',
     },

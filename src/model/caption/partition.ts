@@ -13,12 +13,13 @@ import { believedSidesOf, NO_SIDE, sideSizes } from '../../sim/trace/queries/sid
 import { presenterFor } from '../presenters/registry.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 import { actualSides } from '../simulated/sides.ts'
+import { startingSeeds } from '../traced/seed-retries.ts'
 
 /** For how long the caption tells of a reunion. */
 const REUNION_ROUNDS = 4
 
 /** What it takes for sides that have given each other up to meet. */
-type Needed = 'nothing' | 'message' | 'seed' | 'removal'
+type Needed = 'nothing' | 'message' | 'seed' | 'removal' | 'restart'
 
 /** How the sides stand to each other in a network that is whole. */
 type Sides =
@@ -87,7 +88,20 @@ export function readHealing(run: Run): Sides | null {
   const callsSeeds = beliefs.has(REMOVED) || sizes.includes(1)
   // A script may not be waiting for anything: it may ignore what it hears.
   if (run.schedule.scenario.code) return { stage: 'apart', sizes, awaited: null }
-  return { stage: 'apart', sizes, awaited: beliefs.has(SUSPECT) ? 'message' : awaitedBy(run, callsSeeds) }
+  const awaited = beliefs.has(SUSPECT) ? 'message' : awaitedBy(run, callsSeeds)
+  const needsSeed = awaited === 'seed' || awaited === 'removal'
+  return {
+    stage: 'apart',
+    sizes,
+    awaited: needsSeed && !hasSeedAcross(run, healed.sides) ? 'restart' : awaited,
+  }
+}
+
+/** Whether some node has a seed node on another side that is not down. */
+function hasSeedAcross(run: Run, sides: Int32Array): boolean {
+  const { up, tick } = run.frame
+  const isAcross = (node: number) => (seed: number) => up[seed] === 1 && sides[seed] !== sides[node]
+  return [...up.keys()].some((node) => up[node] === 1 && startingSeeds(run, node, tick).some(isAcross(node)))
 }
 
 /** Finds groups that have given each other up, for whatever reason. A single node does not count as a group. */

@@ -30,13 +30,16 @@ export function panelFigures(run: Run, { now, before }: Omit<Results, 'healthy'>
     notes: compact([earlier?.total]),
   }
   if (detection === null || showsStanding) return [total]
-  const { node, ms, isSampled } = detection
+  const { node, ms, isSampled, hasRestarted } = detection
+  const progress = hasRestarted
+    ? { label: figures.beforeRestart, meaning: figures.presumed(node) }
+    : { label: figures.detectionSoFar, meaning: figures.presume(node) }
   const time = {
     ...detectionFigure(run, detection, t),
-    label: ms ? t.compare.detectionTime : figures.detectionSoFar,
+    label: ms ? t.compare.detectionTime : progress.label,
     prefix: ms && isSampled ? t.largeCluster.figures.atMost : null,
     value: describeDetection(detection, t, formatTime),
-    meaning: ms ? figures.untilAll(node) : figures.presume(node),
+    meaning: ms ? figures.untilAll(node) : progress.meaning,
     notes: compact([earlier?.detection]),
   }
   // A zero in small type needs no explanation.

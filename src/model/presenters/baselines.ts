@@ -36,7 +36,7 @@ export const central: Partial<Presenter> = {
     const { timeout } = timeoutColumns(source, Number(source.run.schedule.scenario.params.tFailMs))
     return {
       ...DEFAULT_PRESENTER.columns(source),
-      explanation: source.t.sentences.rules.monitor,
+      explanation: source.t.sentences.rules[source.frame.up[MONITOR] === 1 ? 'monitor' : 'monitorDown'],
       // Only the monitor has a timeout. The others adopt its verdicts.
       timeout: (observer, member) => (observer === MONITOR && timeout?.(observer, member)) || NO_TIMEOUT,
       summary(observer, row) {
@@ -69,6 +69,7 @@ function ringNeighbours({ run, frame }: Pick<Source, 'run' | 'frame'>, node: num
 }
 
 export const ring: Partial<Presenter> = {
+  ignoresDead: ({ repair }) => repair === true,
   watches: (source, observer, member) => ringNeighbours(source, observer, -1).found.includes(member),
   columns: (source) => ({
     ...DEFAULT_PRESENTER.columns(source),
