@@ -67,7 +67,7 @@ export function describeLeftOut(scenario: Scenario, rounds: number, registry: Re
   if (missed.length === 0) return null
   const named = missed.slice(0, MAX_NAMED).map(({ name, round }) => `${name} in round ${round}`)
   const more = missed.length > MAX_NAMED ? `, and ${missed.length - MAX_NAMED} more` : ''
-  return `The run ends before round ${rounds}, so it leaves out: ${named.join(', ')}${more}.`
+  return `A ${rounds}-round run leaves out: ${named.join(', ')}${more}.`
 }
 
 /** Returns the actions and the ends of timed faults, in order. Steady loss is a setting, not an event. */

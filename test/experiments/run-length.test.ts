@@ -60,8 +60,7 @@ test('--rounds names what it leaves out', async () => {
   const actions = [{ at: 100, kind: 'freeze', node: 1, forTicks: 900 }, kill('60s')]
   expect(await run({ actions }, '--rounds 100')).toMatchObject({
     rounds: 100,
-    stderr:
-      'warning: The run ends before round 100, so it leaves out: end of freeze n1 in round 100, kill n3 in round 240.',
+    stderr: 'warning: A 100-round run leaves out: end of freeze n1 in round 100, kill n3 in round 240.',
   })
   expect((await run({ actions }, '--rounds 241')).stderr).toBe('')
   const many = Array.from({ length: 8 }, (_, i) => kill(100 + i))
