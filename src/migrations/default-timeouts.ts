@@ -8,7 +8,7 @@ import type { RawScenario } from '../sim/core/scenario-variation.ts'
 export const FIXED_TIMEOUTS_EDITION = 8
 
 /** The edition of a lesson file or a hand-made run that names none. It never changes, so that their answers hold. */
-export const IMPLIED_EDITION = FIXED_TIMEOUTS_EDITION
+export const IMPLIED_EDITION = 8
 
 const FIXED_TIMEOUTS = new Map<unknown, Params>([
   ['timestamps', { tFailMs: 5000 }],

@@ -10,9 +10,13 @@ describe('the mistake command', () => {
     expect(report).toMatchObject({ nodes: 50, failed: 0, loss: 0, tfailRounds: 24 })
     expect(report.roundsNeeded['1e-3']).toBeCloseTo(20.9, 1)
     expect(report.roundsNeeded['1e-6']).toBeCloseTo(28.2, 1)
+    // The default of 24 rounds lies between those two.
+    expect(report.mistake).toBeLessThan(1e-3)
+    expect(report.mistake).toBeGreaterThan(1e-6)
     // Twenty rounds are slightly fewer than the 20.9 that a probability of 0.001 requires.
-    expect(report.mistake).toBeGreaterThan(1e-3)
-    expect(report.mistake).toBeLessThan(1e-2)
+    const shorter = JSON.parse((await mistake('--nodes', '50', '--tfail-rounds', '20')).stdout)
+    expect(shorter.mistake).toBeGreaterThan(1e-3)
+    expect(shorter.mistake).toBeLessThan(1e-2)
   })
 
   test('accounts for failed members and message loss', async () => {

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { mayDifferSince } from '../../src/migrations/corrections.ts'
+import { readStoredScenario, withFixedTimeouts } from '../../src/migrations/default-timeouts.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { digestHex } from '../../src/sim/core/records/digest.ts'
-import { readScenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { IS_FULL, someOf } from '../support/cases.ts'
 import { digestOf, play, scenarioOf, traceOf } from '../support/play.ts'
@@ -73,7 +73,7 @@ describe('a published scenario', () => {
     'keeps its digest unless a rule changed on purpose, for numbers from $from to before $until',
     ({ from, until }) => {
       for (const [i, { scenario, rounds, digest }] of scenarios.slice(from, until).entries()) {
-        const read = readScenario(scenario, LOCAL_REGISTRY)
+        const read = readStoredScenario(scenario, LOCAL_REGISTRY, 8)
         const now = read.ok && digestOf(play(read.value, rounds))
         expect(now === digest, `number ${from + i}`).toBe(
           !CHANGED.has(from + i) && !CHANGED_IN_9.includes(from + i),
@@ -83,7 +83,8 @@ describe('a published scenario', () => {
   )
 
   test('says that it may differ if edition 9 has changed it', () => {
-    const isSilent = (number: number) => !mayDifferSince(8, scenarioOf(scenarios[number].scenario))
+    const isSilent = (number: number) =>
+      !mayDifferSince(8, scenarioOf(withFixedTimeouts(scenarios[number].scenario, 8)))
     expect(CHANGED_IN_9.filter(isSilent)).toEqual([])
   })
 })
@@ -93,7 +94,7 @@ test.each([108, 173, 195])(
   (number) => {
     const { scenario, rounds, digest }: Published = published('scenarios.json')[number]
     const digestUnder = (rules: number) => {
-      const read = readScenario(scenario, LOCAL_REGISTRY, rules)
+      const read = readStoredScenario(scenario, LOCAL_REGISTRY, rules)
       return read.ok && digestOf(play(read.value, rounds))
     }
     expect([digestUnder(5) === digest, digestUnder(6) === digest]).toEqual([true, false])

@@ -12,6 +12,7 @@ import { startLesson } from '../../../../src/app/lessons/lesson-session.ts'
 import { MAX_QUESTIONS, type QuestionJson } from '../../../../src/formats/lesson.ts'
 import type { Run } from '../../../../src/session/session.ts'
 import { writeLink } from '../../../../src/session/share/link.ts'
+import { RULES_EDITION } from '../../../../src/sim/core/records/digest.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { openSmallRun, pictureOf } from '../../../support/small-run.ts'
 
@@ -21,7 +22,7 @@ const clip = { scenario, asked: 20, answered: 40 }
 const form = { kind: 'nodes', right: 1 } as const
 
 function read(...questions: object[]) {
-  const lesson = readCustomLesson({ title: 'a', questions }, WORKER_REGISTRY)
+  const lesson = readCustomLesson({ rules: RULES_EDITION, title: 'a', questions }, WORKER_REGISTRY)
   if (!lesson.ok) throw new Error(JSON.stringify(lesson.error))
   return lesson.value
 }
