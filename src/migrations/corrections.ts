@@ -122,10 +122,11 @@ function mayAnnounceOldCounter(scenario: Scenario): boolean {
   // A new watcher gets its first heartbeat after two messages, each of which may wait for a round.
   const handoverTicks = 2 * (ticksPerRound + latencyMaxTicks)
   if (code || Number(tFailMs) * ticksPerRound < handoverTicks * roundMs) return true
-  const isOneNode = concernsOneNode(scenario)
+  // A heartbeat that overtakes a restarted node's hello makes its watcher announce that it is back.
+  const sparesRestarts = concernsOneNode(scenario) && latencyMaxTicks <= ticksPerRound
   return !actions.every(
     (action) =>
-      action.at >= handoverTicks && (endsProcess(action) || (action.kind === 'restart' && isOneNode)),
+      action.at >= handoverTicks && (endsProcess(action) || (action.kind === 'restart' && sparesRestarts)),
   )
 }
 

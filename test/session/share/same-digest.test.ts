@@ -24,6 +24,11 @@ const kill = { at: 20, kind: 'kill', node: 3 }
 const restart = { at: 400, kind: 'restart', node: 3 }
 const swim = { protocol: 'swim', actions: [kill, restart] }
 const monitorRestart = { ...restart, node: 0 }
+const ring = (latencyMaxTicks: number) => ({
+  protocol: 'ring',
+  params: { tFailMs: 2000, latencyMaxTicks },
+  actions: [restart],
+})
 
 test.each([
   ['a restart ahead of the cursor', swim, { rules: 7 }, 'corrected-rules'],
@@ -55,6 +60,8 @@ test.each([
   ['another protocol', { ...swim, protocol: 'all-to-all' }, { rules: 7 }, undefined],
   ['a dead seed node, not yet removed', { actions: [kill] }, { rules: 8 }, 'corrected-rules'],
   ['a dead node that is no seed', { actions: [{ ...kill, node: 4 }] }, { rules: 8 }, undefined],
+  ['a restart in a ring', ring(4), { rules: 8 }, undefined],
+  ['a restart in a ring whose messages overtake each other', ring(25), { rules: 8 }, 'corrected-rules'],
   ['only a restarted monitor', { protocol: 'central', actions: [monitorRestart] }, { rules: 7 }, undefined],
 ])('an old link with %s says whether its run has changed', (_, raw, link, code) => {
   const old = { ...shared, scenario: scenarioOf(raw), ...link }
