@@ -22,7 +22,22 @@ interface Edited {
   readonly rounds: number
 }
 
-/** A fuzzed run in which some or all nodes run a mutated script that still compiles. */
+const STORM_MESSAGES = 50_000
+
+/** Whether the run's messages multiply, so that it cannot be played to its end. Such storms have their own tests. */
+function isStorm({ scenario, rounds }: Edited): boolean {
+  let messages = 0
+  const engine = createLocalEngine({
+    scenario,
+    registry: LOCAL_REGISTRY,
+    records: false,
+    onTransmit: () => messages++,
+  })
+  for (let tick = 1; tick <= endTick(scenario, rounds) && messages <= STORM_MESSAGES; tick++) engine.run(tick)
+  return messages > STORM_MESSAGES
+}
+
+/** A fuzzed run in which some or all nodes run a mutated script that still compiles, and causes no storm. */
 function drawEdited(number: number): Edited {
   const listing = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
   if (listing === undefined) throw new Error('there are no protocol listings')
@@ -30,8 +45,8 @@ function drawEdited(number: number): Edited {
   const members = number % 3 === 0 ? '0' : ''
   for (let attempt = 0; ; attempt++) {
     const text = mistype(listing.text, createRng(number, attempt, 0, 'edited'))
-    if (compile(text, findProtocol(listing, LOCAL_REGISTRY)).ok)
-      return { scenario: { ...scenario, code: { text, members } }, rounds }
+    const edited = { scenario: { ...scenario, code: { text, members } }, rounds }
+    if (compile(text, findProtocol(listing, LOCAL_REGISTRY)).ok && !isStorm(edited)) return edited
   }
 }
 
