@@ -339,7 +339,8 @@ test('the view links to the exercises, and an invalid script gets a diagnostic, 
   await expect(async () => {
     await page.getByRole('textbox', { name: 'Script editor' }).press('Control+Home')
     for (let line = 1; line < 9; line++) await page.keyboard.press('ArrowDown')
-    await expect(here).toHaveText('9', { timeout: 2000 })
+    // The edited first line wraps in a wide typeface, and then takes two presses.
+    await expect(here).toHaveText(/^[89]$/, { timeout: 2000 })
   }).toPass()
   await showPractice(page)
   await page.getByRole('link', { name: /^Fanout has no effect/ }).click()

@@ -21,7 +21,8 @@ for (const [name, shown, wayBack] of [
   ['lesson', 'Run without a prediction', 'Leave the lesson'],
   ['chinese', '不预测，直接运行', '退出本课'],
   ['lab', /^✗ crashes$/, 'Back to my run'],
-  ['task', 'Show me', /^Leave the/],
+  // The task's code has been corrected since, so its stored result is listed, but is out of date.
+  ['task', /^✗ this bug$/, /^Leave the/],
 ])
   test(`the way back to the user’s run survives the update, and another reload (${name})`, async ({
     page,

@@ -1,5 +1,6 @@
 /** The timeout's line is a handle in the age chart, the histogram of ages and the dial. */
 import type { Locator } from '@playwright/test'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
@@ -9,7 +10,7 @@ const SCENARIO = {
   actions: [{ at: 110, kind: 'kill', node: 3 }],
 }
 const linkTo = (view: object, query = ''): string =>
-  `/${query}#run=${btoa(JSON.stringify({ scenario: SCENARIO, tick: 240, ...view }))}`
+  `/${query}#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario: SCENARIO, tick: 240, ...view }))}`
 
 /** `by` is a drag that shortens the timeout, in pixels. */
 const PLACES = [
