@@ -57,6 +57,6 @@ const fsModuleCache = process.env.STRYKER_MUTATOR_WORKER === undefined
 // `vitest` runs the unit tests; `vitest --mode full` runs the other projects. TEST_SAMPLE sets the random sample.
 export default defineConfig(({ mode }) =>
   mergeConfig(vite, {
-    test: { experimental: { fsModuleCache }, ...(mode === 'full' ? { projects: full() } : unit) },
+    test: { fsModuleCache, ...(mode === 'full' ? { projects: full() } : unit) },
   }),
 )

@@ -2,7 +2,7 @@ name: Full suite
 
 on:
   schedule:
-    - cron: '17 3 * * *'
+    - cron: "17 3 * * *"
   workflow_dispatch:
 
 permissions:
@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 360
     # .ci/run installs Debian's browsers, Serf, Redis and Alertmanager, and needs to be root for that.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     steps:
       - uses: actions/checkout@v7

@@ -18,7 +18,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [20, 'lts/*', latest]
+        node: [26, latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
@@ -38,7 +38,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 'lts/*'
+          node-version: 26
           cache: npm
       - run: npm ci --engine-strict
       - run: npx knip --no-progress
@@ -52,7 +52,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { node: 20, npm: 10 }
+          - { node: 26, npm: 11 }
           - { node: latest, npm: latest }
     runs-on: ubuntu-latest
     timeout-minutes: 20

@@ -39,7 +39,7 @@ export const compile = async (entries, outDir, entryFileNames) => {
       ssr: true,
       outDir,
       assetsDir: 'chunks',
-      target: 'node20',
+      target: 'node26',
       copyPublicDir: false,
       rolldownOptions: { input: entries, checks: { pluginTimings: false }, output: { entryFileNames } },
     },

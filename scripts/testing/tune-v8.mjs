@@ -3,9 +3,7 @@ import { setFlagsFromString } from 'node:v8'
 
 /** Makes the threads of this process optimise later and inline less, and collect garbage less often. */
 export function tuneV8() {
-  // Node 22 has V8 12, which counts calls instead of bytecode.
-  const countsCalls = Number.parseInt(process.versions.v8, 10) >= 12
-  setFlagsFromString(countsCalls ? '--invocation-count-for-turbofan=20000' : '--interrupt-budget=500000')
+  setFlagsFromString('--invocation-count-for-turbofan=20000')
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=100')
   setFlagsFromString('--max-semi-space-size=64')
 }

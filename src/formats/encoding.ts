@@ -26,9 +26,7 @@ export function unicodeEncodingOf([first, second]: Uint8Array): string {
 /** Returns null if the bytes are not valid in the encoding. */
 function decodeStrictly(bytes: Uint8Array, encoding: string): string | null {
   try {
-    const decoder = new TextDecoder(encoding, { fatal: true })
-    // Unless it streams, Node 20 takes Windows-1252 for Latin-1, and loses dashes, quotes and the euro sign.
-    return decoder.decode(bytes, { stream: true }) + decoder.decode()
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
   } catch {
     return null
   }

@@ -167,7 +167,7 @@ function receiveMessage(socket: Socket, envelope: Envelope, side: StreamSide): P
       socket.removeAllListeners('data')
       socket.resume()
     }
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       const decoded = buffer.add(chunk) ? openStream(buffer.bytes, envelope, side) : decodeErr('too-much')
       if (decoded.ok || decoded.why !== 'truncated') finish(decoded)
     })
@@ -222,8 +222,7 @@ export type ConnectionError =
   | { readonly what: 'no-socket'; readonly address: string; readonly code: string }
 
 export type SocketResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: ConnectionError }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: ConnectionError }
 
 /** Returns a successful result. */
 export function socketOk<T>(value: T): SocketResult<T> {

@@ -229,15 +229,7 @@ export interface OrderForm {
 }
 
 export type FigureUnit =
-  | 'rounds'
-  | 'ms'
-  | 'nodes'
-  | 'node'
-  | 'percent'
-  | 'messages'
-  | 'bytes'
-  | 'alarms'
-  | 'count'
+  'rounds' | 'ms' | 'nodes' | 'node' | 'percent' | 'messages' | 'bytes' | 'alarms' | 'count'
 
 export interface Figure {
   readonly value: number

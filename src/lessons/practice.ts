@@ -7,14 +7,7 @@ import { toleranceOf } from './tolerance.ts'
 
 /** `unchecked` means that the run could not be computed, and `unplayed` that the student has not seen it yet. */
 export type Mark =
-  | 'right'
-  | 'close'
-  | 'wrong'
-  | 'too-high'
-  | 'too-low'
-  | 'unreadable'
-  | 'unchecked'
-  | 'unplayed'
+  'right' | 'close' | 'wrong' | 'too-high' | 'too-low' | 'unreadable' | 'unchecked' | 'unplayed'
 
 export const isYesOrNo = (answer: string): answer is 'yes' | 'no' => answer === 'yes' || answer === 'no'
 

@@ -12,7 +12,7 @@ const givenCells = (page: Page): Promise<string[][]> =>
     .first()
     .locator('tbody tr')
     .evaluateAll((rows) =>
-      rows.map((row) => [...row.querySelectorAll('td')].slice(0, 3).map((cell) => cell.innerText)),
+      rows.map((row) => [...row.querySelectorAll('td')].slice(0, 3).map((cell) => cell.textContent)),
     )
 
 test('a table is merged on the graph, marked, and then merged by the run', async ({ page }) => {

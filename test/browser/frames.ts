@@ -15,7 +15,7 @@ export function waitForLayout(page: Page): Promise<void> {
         [...document.querySelectorAll('.graph-node')].map((node) => node.getBoundingClientRect()),
       )
     const deadlineMs = performance.now() + 30_000
-    for (let still = 0; still < 20; ) {
+    for (let still = 0; still < 20;) {
       if (performance.now() > deadlineMs) throw new Error('The graph does not come to rest.')
       const before = positions()
       await new Promise(requestAnimationFrame)

@@ -1,5 +1,5 @@
 /** QuickJS, with its own number representation and sort, computes bit-identical runs. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { getQuickJS, type QuickJSContext } from 'quickjs-emscripten'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { TIMEOUT_MS } from '../support/cases.ts'
@@ -34,9 +34,9 @@ const SCENARIOS = 10
 
 test(
   `QuickJS computes the same digests of ${SCENARIOS} scenarios`,
-  () => {
+  async () => {
     const options = { nodes: { min: 2, max: 6 }, rounds: { min: 5, max: 12 } }
-    const scenarios = fc.sample(cases(options), { numRuns: SCENARIOS, seed: 7 })
+    const scenarios = await fc.sample(cases(options), { numRuns: SCENARIOS, seed: 7 })
     for (const { scenario, rounds } of scenarios) {
       const call = `digestOf(${JSON.stringify(JSON.stringify(scenario))}, ${rounds})`
       expect(ask(call), call).toBe(digestOf(play(scenario, rounds)))

@@ -1,5 +1,5 @@
 /** An experiment, the page, Compare and the command give the same figures for the same run. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { prepareTrial } from '../../src/experiments/sweep/block.ts'
 import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../src/experiments/sweep/measure.ts'
@@ -73,7 +73,7 @@ test.each(someOf(cases, 4))(
   'a trial of %s with %s has the same figures everywhere',
   (measure, protocol, detector) =>
     fc.assert(
-      fc.asyncProperty(trials, async ({ nodes, seed, loss, steps, fault, round }) => {
+      fc.property(trials, async ({ nodes, seed, loss, steps, fault, round }) => {
         const { params } = scenarioOf({ protocol, nodes })
         const { name, minimum, step } = detector.mainParameter(params, nodes)
         const actions = FAULTS[fault](round * params.ticksPerRound, 20 * params.ticksPerRound)

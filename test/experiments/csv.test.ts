@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { scriptCsv, spreadsheetCsv } from '../../src/experiments/csv.ts'
 import { CASES } from '../support/cases.ts'
@@ -46,7 +46,7 @@ test('the page’s CSV has a byte order mark, names as text, and its plan in a c
   expect(csv.split('\r\n').slice(-2)).toEqual(['# {"values":["\\u003d1+1","push-pull", -5]}', ''])
 })
 
-test('no name becomes a formula with either separator, and the plan keeps its meaning', () => {
+test('no name becomes a formula with either separator, and the plan keeps its meaning', async () => {
   const names = fc.string({ unit: fc.constantFrom(...'=+-@＝,;"\\ \t\r\n#a1\u001b\u202e'), maxLength: 8 })
   const check = (line: string, across: string): void => {
     const plan = { values: [line, across] }
@@ -64,5 +64,5 @@ test('no name becomes a formula with either separator, and the plan keeps its me
     for (const footer of [forScripts.split('\n').at(-1), forPeople.split('\r\n').at(-2)])
       expect(JSON.parse(footer?.slice(2) ?? '')).toEqual(plan)
   }
-  fc.assert(fc.property(names, names, check), { numRuns: CASES.plain })
+  await fc.assert(fc.property(names, names, check), { numRuns: CASES.plain })
 })

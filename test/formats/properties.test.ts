@@ -1,7 +1,7 @@
 /** However a valid file is written, it gives the same result. However a file is damaged, the reader returns. */
 
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
 import { describeError } from '../../src/formats/describe-error.ts'
@@ -27,8 +27,8 @@ import { cases } from '../support/scenarios.ts'
 const rngs = fc.nat().map((seed) => createRng(seed, 0, 0, 'rewrite'))
 const runs = { numRuns: CASES.plain }
 
-test('a rewritten scenario has the same digest', { timeout: TIMEOUT_MS }, () => {
-  fc.assert(
+test('a rewritten scenario has the same digest', { timeout: TIMEOUT_MS }, async () => {
+  await fc.assert(
     fc.property(cases({ rounds: { min: 1, max: 8 } }), rngs, ({ scenario, rounds }, rng) => {
       const bytes = typeOut(rng, respellScenario(rng, scenario))
       expect(contentOf(bytes)).toMatchObject({ kind: 'scenario', scenario, warnings: [] })
@@ -38,14 +38,14 @@ test('a rewritten scenario has the same digest', { timeout: TIMEOUT_MS }, () => 
   )
 })
 
-test('a rewritten plan has the same digest', () => {
+test('a rewritten plan has the same digest', async () => {
   const axes = [
     { name: 'loss', values: [0, 5], unit: 'percent' },
     { name: 'roundMs', values: [250, 1500], unit: 'ms' },
     { name: 'nodes', values: [8, 1000], unit: 'count' },
   ]
   const stagger = PARAMETERS.find(({ name }) => name === 'stagger') as Parameter
-  fc.assert(
+  await fc.assert(
     fc.property(cases({ protocols: ['timestamps', 'heartbeats'] }), rngs, ({ scenario }, rng) => {
       const { name, values, unit } = pick(rng, ...axes)
       const [measure, trials] = [pick(rng, 'noticing', 'calm'), 1 + rng.below(5000)]
@@ -76,8 +76,8 @@ test('a rewritten plan has the same digest', () => {
   )
 })
 
-test('a rewritten lesson asks the same about the same run', () => {
-  fc.assert(
+test('a rewritten lesson asks the same about the same run', async () => {
+  await fc.assert(
     fc.property(cases(), rngs, ({ scenario }, rng) => {
       const [node, asked] = [rng.below(scenario.nodes), rng.below(2000)]
       const [form, writtenForm] = pick<readonly [object, object]>(

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
 import { SCHEMAS } from '../../src/formats/schemas.ts'
@@ -36,8 +36,8 @@ test('the samples and the plans in the docs are valid, also with $schema', () =>
     for (const file of files[kind]) expect(errorsOf(kind, { $schema: `${kind}.json`, ...file })).toEqual([])
 })
 
-test('every valid scenario is valid for the schema', () => {
-  fc.assert(
+test('every valid scenario is valid for the schema', async () => {
+  await fc.assert(
     fc.property(cases(), ({ scenario }) => void expect(errorsOf('scenario', scenario)).toEqual([])),
     { numRuns: CASES.plain },
   )

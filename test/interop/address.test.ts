@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   canonicalIp,
@@ -11,8 +11,8 @@ import { CASES } from '../support/cases.ts'
 import { addresses } from './support/parts.ts'
 
 describe('an address', () => {
-  test('round-trips between text and 4 or 16 bytes', () => {
-    fc.assert(
+  test('round-trips between text and 4 or 16 bytes', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.uint8Array({ minLength: 4, maxLength: 4 }),
@@ -38,8 +38,8 @@ describe('an address', () => {
     expect(canonicalIp('0:0:0:0:0:0:0:1')).toBe('::1')
   })
 
-  test('is parsed as it is formatted', () => {
-    fc.assert(
+  test('is parsed as it is formatted', async () => {
+    await fc.assert(
       fc.property(addresses, (address) => {
         expect(parseHostPort(formatHostPort(address))).toEqual(address)
       }),

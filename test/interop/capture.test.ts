@@ -30,7 +30,7 @@ function asPcapng(little: boolean) {
     block(1, [...halves(source.getUint32(20, true), 0), ...words(0), ...options]),
     block(5, words(0, 0, 0)),
   ]
-  for (let at = 24; at < CAPTURE.length; ) {
+  for (let at = 24; at < CAPTURE.length;) {
     const [seconds, micros, length] = [0, 4, 8].map((offset) => source.getUint32(at + offset, true))
     const nanos = (BigInt(seconds) * 1_000_000n + BigInt(micros)) * 1000n
     const head = words(0, Number(nanos >> 32n), Number(nanos & 0xffffffffn), length, length)
@@ -141,7 +141,7 @@ describe('a capture', () => {
     const view = new DataView(CAPTURE.slice().buffer)
     const turn = (at: number) => view.setUint32(at, view.getUint32(at, true))
     for (let at = 0; at < 24; at += 4) turn(at)
-    for (let at = 24; at < CAPTURE.length; ) {
+    for (let at = 24; at < CAPTURE.length;) {
       const length = view.getUint32(at + 8, true)
       for (let word = 0; word < 16; word += 4) turn(at + word)
       at += 16 + length

@@ -1,5 +1,5 @@
 /** Invariants of happened-before: the causal cone equals the result of following every edge. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'

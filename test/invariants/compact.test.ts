@@ -1,5 +1,5 @@
 /** Compact member lists for thousands of nodes behave like the ordinary ones. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import type { Message } from '../../src/sim/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/sim/core/scenario.ts'

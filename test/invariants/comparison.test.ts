@@ -1,5 +1,5 @@
 /** A run and its comparison run are equal until their difference takes effect, and each matches a standalone run. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   comparisonScenario,
@@ -56,8 +56,8 @@ function compared(number: number, differenceIn: (scenario: Scenario) => Partial<
 
 slowTest(
   'an identical comparison run never diverges',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.nat(10_000), (number) => {
         const { here, there, divergence, varied, scenario } = compared(number, () => ({}))
         expect(varied).toEqual(scenario)

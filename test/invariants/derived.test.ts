@@ -1,5 +1,5 @@
 /** After any changes to a trace, derived data equals that of a trace that never evicted a round. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { convergedCountAt } from '../../src/sim/trace/queries/convergence.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
@@ -115,8 +115,8 @@ const REWRITTEN: readonly TraceOperation[] = [
 
 test(
   'every query gives the same result, or reports that its rounds are not in memory',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(budgets, operations, (budget, all) => {
         const subject = createTraceUnderTest(budget)
         const { trace } = subject

@@ -1,5 +1,5 @@
 /** Under random faults, all that the page states about failures matches an independent count from the events. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { en as t } from '../../src/locales/en.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
@@ -46,7 +46,7 @@ slowTest.each(DECLARATIONS.filter(detectsFailures))(
   '$name tells one story, and a finished figure never changes',
   async ({ name: protocol }) => {
     const { ticksPerRound } = scenarioOf({ protocol }).params
-    const property = fc.asyncProperty(faults, fc.nat(999), async (drawn, seed) => {
+    const property = fc.property(faults, fc.nat(999), async (drawn, seed) => {
       const actions = drawn.map((fault) => actionOf(fault, ticksPerRound))
       const run = openLocalRun(
         scenarioOf({ protocol, nodes: NODES, seed, params: PARAMS[protocol] ?? {}, actions }),

@@ -1,5 +1,5 @@
 /** Invariants of gossip paths, for every registered protocol. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ABSENT } from '../../src/sim/core/members/belief.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'

@@ -1,5 +1,5 @@
 /** What each protocol guarantees in a quiet cluster, and when a single process ends. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { isSuspectedOrFailed, UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import { MEMBER_LIST } from '../../src/sim/core/members/holding.ts'

@@ -16,9 +16,9 @@ function holds(question: Question, scenario: Scenario): boolean {
   return question.claim.holds(question.answer(played, tick), question.figures(played, tick))
 }
 
-for (const { name, load } of LESSONS)
-  describe(`the lesson "${name}"`, async () => {
-    const [{ questions }] = await load()
+for (const { name, load } of LESSONS) {
+  const [{ questions }] = await load()
+  describe(`the lesson "${name}"`, () => {
     for (const [at, question] of [...questions.entries()]) {
       const { minPercent } = question.claim
       const scenario = scenarioOf(question.scenario)
@@ -58,3 +58,4 @@ for (const { name, load } of LESSONS)
         })
     }
   })
+}

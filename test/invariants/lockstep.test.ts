@@ -1,5 +1,5 @@
 /** A scenario gives the same run however it is split into calls and whichever thread is faster. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { withEdits } from '../../src/session/commands/edit-actions.ts'
 import { createRng } from '../../src/sim/core/math/rng.ts'
@@ -24,7 +24,7 @@ describe('the same scenario gives the same digest', () => {
     const end = endTick(scenario, rounds)
     const chunks: Chunk[] = []
     const longest = rng(fc.constantFrom, 1, 3, 40)
-    for (let tick = 0; tick < end; ) {
+    for (let tick = 0; tick < end;) {
       tick = Math.min(end, tick + rng(fc.integer, { min: 1, max: longest }))
       chunks.push(...engine.run(tick))
     }

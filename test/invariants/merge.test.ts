@@ -1,5 +1,5 @@
 /** Merging lists by maximum is a join: order, grouping and repetition do not matter. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ABSENT, type Members } from '../../src/sim/core/members/belief.ts'
 import { merge } from '../../src/sim/protocols/timestamps.ts'
@@ -29,11 +29,11 @@ function mergeAll(given: Record<string, number>, lists: readonly Float64Array[])
 
 type Claim = (given: Record<string, number>, a: Float64Array, b: Float64Array, c: Float64Array) => void
 
-function check(claim: Claim): void {
+async function check(claim: Claim): Promise<void> {
   const property = fc.property(params, list, list, list, (given, a, b, c) => {
     claim(given, a, b, c)
   })
-  fc.assert(property, { numRuns: CASES.plain })
+  await fc.assert(property, { numRuns: CASES.plain })
 }
 
 describe('merging', () => {

@@ -319,7 +319,7 @@ function withoutCopies({ posted }: WindowReport): number[] {
 /** Returns the events with each event of one kind written twice. */
 function doubled(words: Uint32Array, kind: number): Uint32Array {
   const all: number[] = []
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const event = words.subarray(at, at + (EVENT_WORDS[eventKind(words[at] as number)] as number))
     all.push(...event, ...(eventKind(event[0] as number) === kind ? event : []))
     at += event.length

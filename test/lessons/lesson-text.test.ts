@@ -30,10 +30,10 @@ const textsOf = ({ questions, practice, practiceHint }: LessonText) => [
   ]),
 ]
 
-for (const { name, load, minutes } of LESSONS)
-  describe(`the lesson "${name}"`, async () => {
-    const [{ questions, practice }, words] = await load()
+for (const { name, load, minutes } of LESSONS) {
+  const [{ questions, practice }, words] = await load()
 
+  describe(`the lesson "${name}"`, () => {
     test('stays within the time limit', () => expect(minutes).toBeLessThanOrEqual(MAX_MINUTES))
 
     // A Chinese heading breaks only at punctuation and spaces, unless a clause is longer than a phone's line.
@@ -72,6 +72,7 @@ for (const { name, load, minutes } of LESSONS)
       })
     }
   })
+}
 
 test('the introduction links to the first lesson by its title', async () => {
   for (const language of LANGUAGES) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { type TimelineMark, timelineMarks } from '../../src/model/event-marks.ts'
@@ -75,11 +75,11 @@ describe('marks on the timeline', () => {
     ])
   })
 
-  test('never overlap, and none is lost', () => {
+  test('never overlap, and none is lost', async () => {
     const marks = fc.array(fc.record({ tick: fc.nat(600), rank: fc.nat(3), size: fc.nat(20) }), {
       maxLength: 60,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(marks, (drawn) => {
         const given = drawn.map(({ tick, rank, size }, i) => ({
           ...mark(tick, 'x'.repeat(size + 1), rank),

@@ -1,6 +1,6 @@
 /** The sentences and the path that explain one node's belief, checked against the trace's own acts. */
 import { range } from 'd3'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'

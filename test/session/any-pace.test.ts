@@ -1,5 +1,5 @@
 /** The model of a session with a slow engine is the same session, given each command after the last has finished. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { withSetting } from '../../src/app/playground/controls/changes.ts'
 import { share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
@@ -120,13 +120,13 @@ test(
     // No search may time out because the machine is busy.
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     onTestFinished(() => vi.useRealTimers())
-    await fc.assert(fc.asyncProperty(scripts, fc.scheduler(), checkScript), { numRuns: share(500, 20) })
+    await fc.assert(fc.property(scripts, fc.scheduler(), checkScript), { numRuns: share(500, 20) })
   },
   TIMEOUT_MS,
 )
 
 slowTest(
   'so do relative commands and Play, also in a large cluster',
-  () => fc.assert(fc.asyncProperty(controlScripts, fc.scheduler(), checkScript), { numRuns: share(100, 10) }),
+  () => fc.assert(fc.property(controlScripts, fc.scheduler(), checkScript), { numRuns: share(100, 10) }),
   TIMEOUT_MS,
 )

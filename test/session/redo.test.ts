@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Run } from '../../src/session/session.ts'
 import { share } from '../support/cases.ts'
@@ -21,7 +21,7 @@ test('undoing every change and redoing it passes through the same scenarios and 
     maxLength: 5,
   })
   await fc.assert(
-    fc.asyncProperty(script, async (changes) => {
+    fc.property(script, async (changes) => {
       const run = openLocalRun(scenarioOf({ nodes: 4 }))
       await run.player.step(2)
       const scenarios = [stateOf(run).scenario]

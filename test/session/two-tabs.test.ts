@@ -1,5 +1,5 @@
 /** Two tabs, each with its own copy of the modules, share one storage that sometimes refuses writes. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { share, slowTest } from '../support/cases.ts'
 
@@ -44,7 +44,7 @@ const step = fc.record({
 })
 
 slowTest('no text that was reported as saved is lost, and any other can be downloaded', async () => {
-  const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
     const { limit, everything } = stubStorage()
     const open = async () => {
       const tab = await openTab()

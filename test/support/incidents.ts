@@ -1,5 +1,5 @@
 /** Incidents for tests: written out, or random. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Incident,
   LOGGED_BELIEFS,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { test } from 'vitest'
 import { writeFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
@@ -16,18 +16,23 @@ export function invariant(
   test(
     sentence,
     async () => {
-      const property = fc.asyncProperty(cases(options), fc.gen(), async (one, rng) => {
+      const property = fc.property(cases(options), fc.gen(), async (one, rng) => {
         await claim(one, rng)
       })
       // The test's own timeout cannot stop a shrink that never yields to the event loop.
-      const limit = { interruptAfterTimeLimit: timeoutMs, markInterruptAsFailure: true }
-      const details = await fc.check(property, { numRuns, ...limit })
-      if (!details.failed) return
-      const [counterexample] = details.counterexample ?? []
-      const where = counterexample ? `\nOpen the page with ${linkTo(counterexample)}` : ''
-      throw new Error(`${sentence}: not so.${where}\n${fc.defaultReportMessage(details)}`, {
-        cause: details.errorInstance,
+      const limit = fc.interruptAfterTimeLimit(timeoutMs, { failOnInterrupt: true })
+      let shrunk: Case | undefined
+      const keepShrunk = () => ({
+        onAllRunsComplete({ counterexample }) {
+          shrunk = counterexample?.[0]
+        },
       })
+      try {
+        await fc.assert(property, { numRuns, plugins: [limit, keepShrunk] })
+      } catch (cause) {
+        const where = shrunk ? `\nOpen the page with ${linkTo(shrunk)}` : ''
+        throw new Error(`${sentence}: not so.${where}`, { cause })
+      }
     },
     timeoutMs,
   )

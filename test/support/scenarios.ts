@@ -1,7 +1,7 @@
 /**
  * Random scenarios generated from the declarations, so new protocols, parameters and faults are covered automatically.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { faultPool } from '../../src/sim/core/actions/random-faults.ts'
 import { formatMembers } from '../../src/sim/core/members/member-set.ts'
 import { parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'

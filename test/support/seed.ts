@@ -1,4 +1,4 @@
 /** The seed of the random cases: fixed unless TEST_SEED is set, so a failure shows up for the change that caused it. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(process.env.TEST_SEED ?? 1) })

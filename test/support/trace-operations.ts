@@ -1,5 +1,5 @@
 /** A trace that goes through every trace operation, with a reference of what it should contain. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Chunk } from '../../src/sim/engine/traced/trace-writer.ts'
 import type { Trace } from '../../src/sim/trace/trace.ts'
 import { play, scenarioOf, traceOf } from './play.ts'

@@ -28,7 +28,7 @@ export function canPass(schedule: FaultSchedule, from: number, to: number, tick:
 export function sidesByWitness(schedule: FaultSchedule, tick: number, there: readonly boolean[]): number[] {
   const sides = there.map((is, node) => (is ? node : -1))
   // Propagate the lower number along links until nothing changes.
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false
     for (let a = 0; a < sides.length; a++)
       for (let b = 0; b < sides.length; b++) {

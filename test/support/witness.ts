@@ -226,7 +226,7 @@ export class Witness {
   read(words: Uint32Array): void {
     this.messages = 0
     this.bytes = 0
-    for (let at = 0; at < words.length; ) {
+    for (let at = 0; at < words.length;) {
       const head = words[at] as number
       const kind = head & 15
       const rest = [...words.subarray(at + 1, at + (WORDS[kind] as number))]

@@ -199,20 +199,21 @@ test('a compact table shows the value that a merge replaced', async () => {
   expect(textsOf(shapes).join(' ')).toContain('n2 0.50 → 1.00')
 })
 
+const Marks = ({ run, withScheduled }) =>
+  useEvents(run)
+    .marks(withScheduled)
+    .map(({ text }) => `${text}. `)
+
 test('a timeline without lanes marks every fault, also after stepping back', async () => {
   const run = await open('timestamps', kill(3), { kind: 'partition', members: '0-1' })
   await after(run, run.player.step(3))
   await run.inject({ kind: 'heal' })
   await after(run, run.player.step(1))
-  const Marks = ({ withScheduled }) =>
-    useEvents(run)
-      .marks(withScheduled)
-      .map(({ text }) => `${text}. `)
   for (const tick of [run.frame.tick, 10]) {
     await after(run, run.player.seek(tick))
-    expect(textOf(<Marks withScheduled />)).toMatch(/n3 killed.*(Partition|Split).*Heal/)
+    expect(textOf(<Marks run={run} withScheduled />)).toMatch(/n3 killed.*(Partition|Split).*Heal/)
   }
-  expect(textOf(<Marks withScheduled={false} />)).not.toMatch(/killed|Partition|Split|Heal/)
+  expect(textOf(<Marks run={run} withScheduled={false} />)).not.toMatch(/killed|Partition|Split|Heal/)
 })
 
 test('sides that a wall divides have neither letters nor stubs', async () => {

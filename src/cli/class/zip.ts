@@ -75,7 +75,7 @@ function readDirectory(zip: Buffer): Header[] {
   if (count > MAX_ENTRIES)
     throw new CliError(`The zip file has more than the limit of ${MAX_ENTRIES.toLocaleString('en')} entries.`)
   const headers: Header[] = []
-  for (let at = start; headers.length < count; ) {
+  for (let at = start; headers.length < count;) {
     if (zip.readUInt32LE(at) !== DIRECTORY_HEADER) throw damaged()
     const nameEnd = at + DIRECTORY_HEADER_BYTES + zip.readUInt16LE(at + 28)
     const extraEnd = nameEnd + zip.readUInt16LE(at + 30)
@@ -121,7 +121,7 @@ function readHeader(header: Buffer, fields: ReadonlyMap<number, Buffer>): Header
 
 function extraFields(extra: Buffer): Map<number, Buffer> {
   const fields = new Map<number, Buffer>()
-  for (let at = 0; at + 4 <= extra.length; ) {
+  for (let at = 0; at + 4 <= extra.length;) {
     const end = at + 4 + extra.readUInt16LE(at + 2)
     fields.set(extra.readUInt16LE(at), extra.subarray(at + 4, end))
     at = end

@@ -82,7 +82,7 @@ export function shrink(
   const breaks = (candidate: FuzzCase): boolean =>
     checkFuzzCase(candidate, registry, invariants, play).violation?.invariant === invariant
   let smallest = schedule
-  for (let size = Math.max(1, schedule.scenario.actions.length >> 1); size >= 1; ) {
+  for (let size = Math.max(1, schedule.scenario.actions.length >> 1); size >= 1;) {
     const smaller = withoutChunks(smallest, size).find(breaks)
     if (smaller) smallest = smaller
     else size = size === 1 ? 0 : size >> 1

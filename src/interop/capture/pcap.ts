@@ -39,7 +39,7 @@ function readPcap(bytes: Uint8Array): LinkFrame[] | null {
   if (unitsPerMs === undefined) return null
   const linkType = view.getUint32(20, little) & 0xffff
   const frames: LinkFrame[] = []
-  for (let at = PCAP_HEADER_BYTES; at + RECORD_BYTES <= bytes.length; ) {
+  for (let at = PCAP_HEADER_BYTES; at + RECORD_BYTES <= bytes.length;) {
     const ms = 1000 * view.getUint32(at, little) + view.getUint32(at + 4, little) / unitsPerMs
     const start = at + RECORD_BYTES
     at = start + view.getUint32(at + 8, little)

@@ -21,8 +21,7 @@ export type DecodeError =
   | 'labelled'
 
 export type Decoded<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly why: DecodeError }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly why: DecodeError }
 
 /** Returns a successful result. */
 export function decodeOk<T>(value: T): Decoded<T> {

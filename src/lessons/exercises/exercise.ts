@@ -107,8 +107,7 @@ export function yesOrNo(label: string, isYes: boolean, reply: string, t: Exercis
 const TWO_DIGITS = 0.04
 
 export type Mark =
-  | { readonly kind: 'right' | 'empty' | 'unreadable' }
-  | { readonly kind: 'wrong'; readonly reply: string }
+  { readonly kind: 'right' | 'empty' | 'unreadable' } | { readonly kind: 'wrong'; readonly reply: string }
 
 /** Marks what the student typed, or the index of the option that they chose. */
 export function mark(blank: Blank, written: string): Mark {

@@ -26,7 +26,7 @@ export function axisLabels(
   const stepMs = STEPS_MS.find((step) => step >= spacing * perPixel) ?? (STEPS_MS.at(-1) as number)
   const afterGaps = new Set(axis.afterGaps)
   const labels: AxisLabel[] = []
-  for (let from = spacing / 3; from < width; ) {
+  for (let from = spacing / 3; from < width;) {
     const timeMs = Math.ceil(axis.timeAt(start + from * perPixel) / stepMs) * stepMs
     const next = axis.countAt(axis.positionAt(timeMs))
     // If the rounded time falls in a shortened gap, use the time of the next event, which is what is drawn

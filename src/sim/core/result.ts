@@ -120,21 +120,11 @@ export type SyntaxCause =
 
 /** The `kind` of a file that is not the expected one. A `table` is an experiment's CSV, JSON or SVG. */
 export type FileKind =
-  | 'scenario'
-  | 'run'
-  | 'lesson'
-  | 'plan'
-  | 'results'
-  | 'incident'
-  | 'table'
-  | 'report'
-  | 'export'
-  | 'other'
+  'scenario' | 'run' | 'lesson' | 'plan' | 'results' | 'incident' | 'table' | 'report' | 'export' | 'other'
 
 /** A value or a validation error. */
 export type Result<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: InputError }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: InputError }
 
 export function ok<T>(value: T): Result<T> {
   return { ok: true, value }

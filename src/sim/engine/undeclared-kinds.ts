@@ -36,7 +36,7 @@ export function numberKinds(
 ): Uint32Array<ArrayBuffer> {
   let name = ''
   let length = 0
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const head = words[at] as number
     const kind = eventKind(head)
     if (kind === KIND_CHARACTER) {

@@ -95,7 +95,7 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
   let actor = 0
   let from = -1
   let seq = -1
-  for (let at = span?.start ?? 0; at < end; ) {
+  for (let at = span?.start ?? 0; at < end;) {
     const head = words[at] as number
     const kind = eventKind(head)
     switch (kind) {

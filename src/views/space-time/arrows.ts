@@ -6,16 +6,7 @@ import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import type { DiagramLayout } from './layout.ts'
 
 export type ArrowStyle =
-  | 'faint'
-  | 'lost'
-  | 'plain'
-  | 'news'
-  | 'accusation'
-  | 'step'
-  | 'lit'
-  | 'follow'
-  | 'past'
-  | 'future'
+  'faint' | 'lost' | 'plain' | 'news' | 'accusation' | 'step' | 'lit' | 'follow' | 'past' | 'future'
 
 interface Stroke {
   readonly ink: Ink

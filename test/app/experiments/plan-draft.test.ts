@@ -1,7 +1,7 @@
 /** Plans on their way through the experiment form. */
 
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createElement } from 'react'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../scripts/project.mjs'
@@ -153,8 +153,8 @@ const plans = cases()
   )
   .filter((plan) => plan.across.name !== plan.lines?.name && readPlan(plan, registry).ok)
 
-test('any valid plan comes back unchanged', { timeout: TIMEOUT_MS }, () => {
-  fc.assert(
+test('any valid plan comes back unchanged', { timeout: TIMEOUT_MS }, async () => {
+  await fc.assert(
     fc.property(plans, (plan) => expectRoundTrip(planText(plan))),
     { numRuns: share(500) },
   )

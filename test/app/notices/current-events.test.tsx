@@ -11,22 +11,20 @@ import { isConverged } from '../../../src/sim/trace/queries/detection.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 
+function Speech({ run, narrate }) {
+  const { tick } = run.frame
+  return narrate({ feed: withCurrentLines(useEventFeed(run), tick), tick, prompt: NO_PROMPT, t })
+}
+
 test('that no wrong belief is left is said once, and only while it is true', async () => {
   const scenario = defaultScenario(WORKER_REGISTRY, 12)
   const run = openLocalRun({ ...scenario, params: { ...scenario.params, tFailMs: 1100 } })
   const narrate = createNarrator(run)
-  const Speech = () =>
-    narrate({
-      feed: withCurrentLines(useEventFeed(run), run.frame.tick),
-      tick: run.frame.tick,
-      prompt: NO_PROMPT,
-      t,
-    })
   const heard = { agreed: 0, wrong: 0 }
   for (let tick = 100; tick <= 2000; tick += 47) {
     await drawAt(run, tick)
     run.player.play()
-    const text = plain(markupOf(<Speech />, t))
+    const text = plain(markupOf(<Speech run={run} narrate={narrate} />, t))
     run.player.pause()
     const times = text.split(t.happened.recovery).length - 1
     expect(times, text).toBeLessThanOrEqual(isConverged(run.frame) ? 1 : 0)

@@ -11,14 +11,16 @@ import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 
+const Speech = ({ run, narrate, prompt }) =>
+  narrate({ feed: useEventFeed(run), tick: run.frame.tick, prompt, t })
+
 /** Opens the guide's run just before the timeout for n4, with everything up to there said. */
 async function beforeDetection() {
   const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
   const narrate = createNarrator(run)
-  const Speech = ({ prompt }) => narrate({ feed: useEventFeed(run), tick: run.frame.tick, prompt, t })
   const hear = (prompt = {}) => {
     run.player.draw(0, false)
-    return plain(markupOf(<Speech prompt={{ ...NO_PROMPT, ...prompt }} />, t))
+    return plain(markupOf(<Speech run={run} narrate={narrate} prompt={{ ...NO_PROMPT, ...prompt }} />, t))
   }
   await drawAt(run, 50)
   await run.inject({ kind: 'kill', node: 4 })

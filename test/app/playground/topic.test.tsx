@@ -1,6 +1,6 @@
 /** The latest action is the topic of the caption, the figures and the highlight, in any order of actions. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { killOrRestart, toggleFollow } from '../../../src/app/playground/commands.ts'
 import { rerunWithBaseline } from '../../../src/app/playground/controls/baseline.ts'
@@ -270,7 +270,7 @@ slowTest(
   async () => {
     const commands = Object.keys(createLecturer(await open()).commands) as Command[]
     const step = fc.tuple(fc.constantFrom(...commands, 'play', 'showOne'), fc.nat(NODES - 1))
-    await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), giveLecture), {
+    await fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), giveLecture), {
       numRuns: share(200, 10),
     })
   },

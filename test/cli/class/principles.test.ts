@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { SKELETON_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { TIMEOUT_MS } from '../../support/cases.ts'
@@ -336,6 +336,6 @@ describe('a random class with misleading names', () => {
       for (const [index, mark] of marks.entries())
         expect(drawn.layout === 'Moodle' ? [`${mark}`] : [`${mark}`, '']).toContain(cells[index])
     }
-    await fc.assert(fc.asyncProperty(classes, check), { numRuns: share(1000) })
+    await fc.assert(fc.property(classes, check), { numRuns: share(1000) })
   })
 })

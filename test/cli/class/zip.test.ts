@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Zip, ZipDeflate } from 'fflate'
 import { expect, test } from 'vitest'
 import { decodeFileName } from '../../../src/cli/class/file-name.ts'
@@ -62,7 +62,7 @@ test('the number of entries is checked before any is read', () => {
   expect(() => readZip(zip)).toThrow('limit of 100,000 entries')
 })
 
-test('a changed byte never gives other contents, or an unexplained error', () => {
+test('a changed byte never gives other contents, or an unexplained error', async () => {
   const text = TEXT.slice(0, 300)
   const zip = zipOf({ 'a.js': text })
   const change = (at: number, byte: number): void => {
@@ -73,7 +73,7 @@ test('a changed byte never gives other contents, or an unexplained error', () =>
       expect(error).toBeInstanceOf(CliError)
     }
   }
-  fc.assert(fc.property(fc.nat(zip.length - 1), fc.nat(255), change), { numRuns: share(5000) })
+  await fc.assert(fc.property(fc.nat(zip.length - 1), fc.nat(255), change), { numRuns: share(5000) })
 })
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readSheet } from '../../../src/cli/sheet/sheet.ts'
 import { share } from '../../support/sample.ts'
@@ -56,7 +56,7 @@ test('a row that ends early is extended to its mark', () => {
   )
 })
 
-test('any quoted cells come out as they went in', () => {
+test('any quoted cells come out as they went in', async () => {
   const cell = fc.string({
     unit: fc.constantFrom('a', 'é', '王', '😀', '"', ',', ';', '\t', '\r', '\n', '\x1b'),
   })
@@ -67,7 +67,7 @@ test('any quoted cells come out as they went in', () => {
       encode(`a,b,c\n${before},${old},${after}\n${after},${mark},${before}`)
     expect(withMarks(sheet(old), 1, { 1: '9' })).toEqual(sheet('"9"'))
   })
-  fc.assert(check, { numRuns: share(1000) })
+  await fc.assert(check, { numRuns: share(1000) })
 })
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { MERGE_LINE } from '../../../scripts/docs/pictures/list.mjs'
 import type { FailingCase } from '../../../src/experiments/grading/failing-case.ts'
@@ -488,7 +488,7 @@ const HOPS = [
   [{ merge: 'newer', body: 'own', timeout: 4000, callsSeeds: true }, 'join', 3],
 ]
 
-slowTest('every moment of a story happened in the trace', () => {
+slowTest('every moment of a story happened in the trace', async () => {
   const options = fc.record({
     merge: fc.constantFrom(...Object.keys(MERGES)),
     body: fc.constantFrom(...Object.keys(BODIES)),
@@ -496,7 +496,7 @@ slowTest('every moment of a story happened in the trace', () => {
     callsSeeds: fc.boolean(),
   })
   const tests = fc.constantFrom('join', 'accuracy', 'crashes', 'loss', 'restart', 'partition', 'clocks')
-  fc.assert(
+  await fc.assert(
     fc.property(options, tests, fc.integer({ min: 1, max: 999 }), (chosen, name, seed) => {
       const failure = failureOf(script(chosen), name, seed)
       fc.pre(failure !== undefined)

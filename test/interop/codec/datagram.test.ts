@@ -1,5 +1,5 @@
 import { encode } from '@msgpack/msgpack'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { readDatagram, writeDatagrams } from '../../../src/interop/codec/datagram.ts'
 import { type Part, writePart } from '../../../src/interop/codec/part.ts'
@@ -88,8 +88,8 @@ test(`${MUTATIONS} mutations are decoded or rejected`, {
 })
 
 describe('encoded parts', () => {
-  test('round-trip in datagrams that fit a frame', () => {
-    fc.assert(
+  test('round-trip in datagrams that fit a frame', async () => {
+    await fc.assert(
       fc.property(fc.array(parts, { maxLength: 60 }), fc.boolean(), (some: Part[], checked) => {
         const written = some.map(writePart)
         const datagrams = writeDatagrams(written, checked)

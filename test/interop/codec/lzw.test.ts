@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compress, decompress } from '../../../src/interop/codec/lzw.ts'
 import { share, slowTest } from '../../support/cases.ts'
@@ -32,11 +32,11 @@ describe('LZW compatibility with Go', () => {
       expect(compress(bytesOf(`${name}.raw`))).toEqual(bytesOf(`${name}.lzw`))
     })
 
-  test('data round-trips, also when the code table fills up', () => {
+  test('data round-trips, also when the code table fills up', async () => {
     const long = Uint8Array.from({ length: 50_000 }, (_, i) => Math.imul(i, i) >>> 3)
     expect(isBackAs(long)).toBe(true)
     const few = fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 20_000 })
-    fc.assert(
+    await fc.assert(
       fc.property(few, (text) => {
         expect(isBackAs(Uint8Array.from(text))).toBe(true)
       }),

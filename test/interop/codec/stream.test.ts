@@ -1,5 +1,5 @@
 import { decode, encode } from '@msgpack/msgpack'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compress } from '../../../src/interop/codec/lzw.ts'
 import { writePart } from '../../../src/interop/codec/part.ts'
@@ -83,13 +83,13 @@ const members: fc.Arbitrary<Member> = fc.record({
   state: fc.constantFrom(...STATES),
 })
 
-test('a member list round-trips, compressed if that is shorter', () => {
+test('a member list round-trips, compressed if that is shorter', async () => {
   const list = fc.record({
     join: fc.boolean(),
     members: fc.array(members, { maxLength: 20 }),
     user: fc.uint8Array({ maxLength: 50 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(list, (said) => {
       expect(speech(writePushPull(said))).toEqual({ kind: 'push-pull', ...said })
     }),

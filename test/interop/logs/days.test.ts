@@ -1,5 +1,5 @@
 /** Simulates days with several outages for each member, writes each host's log, and reads them back. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { tableOf } from '../../../src/interop/logs/findings/outage-rows.ts'
@@ -122,7 +122,7 @@ test(
   'every outage that a line records is a row, with its times, and there are no others',
   () =>
     fc.assert(
-      fc.asyncProperty(anyDays, async ({ clients, layout }) => {
+      fc.property(anyDays, async ({ clients, layout }) => {
         const days = clients.map((client, index) => simulate(`web${index + 1}`, client))
         const starts = SERVERS.flatMap((server) => [
           [0, server, 'agent: Serf agent starting'],

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Part, Profile } from '../../../src/interop/codec/part.ts'
 
 const whole = fc.nat({ max: 0xffff_ffff })

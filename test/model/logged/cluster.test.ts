@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
@@ -156,8 +156,8 @@ describe('the graph', () => {
   })
 })
 
-test('a lane shows, after every event, the worst belief in the frame', () => {
-  fc.assert(
+test('a lane shows, after every event, the worst belief in the frame', async () => {
+  await fc.assert(
     fc.property(anyIncident, (incident) => {
       const [replay, lanes] = [createReplay(incident), lanesOf(incident)]
       for (const index of incident.events.keys()) {
@@ -174,8 +174,8 @@ test('a lane shows, after every event, the worst belief in the frame', () => {
   )
 })
 
-test('each label of the axis gives the time at its place, and none overlap', () => {
-  fc.assert(
+test('each label of the axis gives the time at its place, and none overlap', async () => {
+  await fc.assert(
     fc.property(anyIncident, fc.integer({ min: 200, max: 1200 }), (incident, width) => {
       const replay = createReplay(incident)
       const labels = axisLabels(replay, width)

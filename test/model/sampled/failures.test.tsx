@@ -1,5 +1,5 @@
 /** A large cluster's figures are those of the traced run, or true bounds that say so. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { en as t } from '../../../src/locales/en.ts'
 import { readSampledCluster } from '../../../src/model/sampled/cluster.ts'
@@ -243,7 +243,7 @@ slowTest.each(DETECTORS.map(({ name }) => name))(
       params: protocol === 'swim' ? {} : { tFailMs: 2000 },
       actions: [act('freeze', 10 * ticksPerRound), act('kill', 35 * ticksPerRound)],
     }
-    await fc.assert(fc.asyncProperty(scenariosOf(protocol), agrees), {
+    await fc.assert(fc.property(scenariosOf(protocol), agrees), {
       numRuns: slowShare(300),
       examples: [[pausedAndKilled]],
     })

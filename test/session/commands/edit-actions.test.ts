@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Run } from '../../../src/session/session.ts'
 import { parseRunFile } from '../../../src/session/share/file.ts'
@@ -270,7 +270,7 @@ describe('invariant', () => {
         { minLength: 1, maxLength: 8 },
       )
       await fc.assert(
-        fc.asyncProperty(fc.nat(1000), edits, async (seed, list) => {
+        fc.property(fc.nat(1000), edits, async (seed, list) => {
           const run = open(scenarioOf({ nodes: 5, seed, params: { tFailMs: 1000, tCleanupMs: 2000 } }))
           for (const { seek, index, at, forTicks, how, node } of list) {
             await run.player.seek(seek * 10)

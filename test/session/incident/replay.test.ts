@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createReplay } from '../../../src/session/incident/replay.ts'
 import { MAX_NAME_LENGTH, shortenNames } from '../../../src/session/incident/short-names.ts'
@@ -17,11 +17,11 @@ function lastLogged({ events }: Incident, count: number, observer: number, membe
 }
 
 describe('the frame', () => {
-  test('holds what each running process last logged, however the cursor got there', () => {
+  test('holds what each running process last logged, however the cursor got there', async () => {
     const pairs = [0, 1, 2, 3].flatMap((observer) =>
       [0, 1, 2, 3].map((member) => [observer, member] as const),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(anyIncident, fc.array(fc.nat(41), { maxLength: 6 }), (incident, counts) => {
         const replay = createReplay(incident)
         for (const count of counts) {
@@ -57,8 +57,8 @@ describe('the frame', () => {
 })
 
 describe('the time axis', () => {
-  test('keeps the scale of short gaps, shortens long ones, and maps each event to its time and back', () => {
-    fc.assert(
+  test('keeps the scale of short gaps, shortens long ones, and maps each event to its time and back', async () => {
+    await fc.assert(
       fc.property(anyIncident, ({ events }) => {
         const axis = createTimeAxis(events)
         events.forEach(({ timeMs }, index) => {
@@ -151,10 +151,10 @@ describe('short names', () => {
     expect([east, west]).toEqual([expect.stringContaining('east'), expect.stringContaining('west')])
   })
 
-  test('are always short and distinct', () => {
+  test('are always short and distinct', async () => {
     const part = fc.constantFrom('a', '0', '-', '.', ':1', 'akka://s@', 'abcdef0123456789', ' #1', ' #2', '…')
     const name = fc.array(part, { minLength: 1, maxLength: 6 }).map((parts) => parts.join(''))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(name, { maxLength: 30, size: 'max' }), (names) => {
         const labels = shortenNames(names)
         expect(new Set(labels).size).toBe(names.length)

@@ -1,5 +1,5 @@
 /** Player commands that arrive faster than they can be carried out. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, test } from 'vitest'
 import type { Run } from '../../../src/session/session.ts'
 import { share, TIMEOUT_MS } from '../../support/cases.ts'
@@ -69,7 +69,7 @@ describe('however fast commands arrive', () => {
     'nothing moves after a pause, except to an action that was just taken',
     async () => {
       await fc.assert(
-        fc.asyncProperty(haste, async (before) => {
+        fc.property(haste, async (before) => {
           const run = await openAfter(before)
           run.player.pause()
           const { cursorTick } = stateOf(run)
@@ -91,7 +91,7 @@ describe('however fast commands arrive', () => {
     'the cursor ends at the last requested position',
     async () => {
       await fc.assert(
-        fc.asyncProperty(haste, fc.integer({ min: 0, max: 300 }), async (before, tick) => {
+        fc.property(haste, fc.integer({ min: 0, max: 300 }), async (before, tick) => {
           const run = await openAfter(before)
           void run.player.seek(tick)
           await settle(run)
@@ -107,7 +107,7 @@ describe('however fast commands arrive', () => {
     'Play during a seek plays from the target',
     async () => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           haste,
           fc.integer({ min: 0, max: 300 }),
           fc.integer({ min: 0, max: 11 }),
@@ -136,7 +136,7 @@ describe('however fast commands arrive', () => {
     'playback stops on reaching the limit',
     async () => {
       await fc.assert(
-        fc.asyncProperty(haste, fc.boolean(), async (before, isLate) => {
+        fc.property(haste, fc.boolean(), async (before, isLate) => {
           const run = await openAfter(before)
           void run.player.seek(90)
           run.player.hold(110)

@@ -1,6 +1,6 @@
 /** The session's commands on a large cluster, with workers that respond when the test says so. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { failedDownloads, retryDownloads } from '../../../src/session/downloads.ts'
 import { MAX_SAMPLES } from '../../../src/session/samples/sample-store.ts'
@@ -300,7 +300,7 @@ slowTest(
       maxLength: 14,
     })
     await fc.assert(
-      fc.asyncProperty(script, async (commands) => {
+      fc.property(script, async (commands) => {
         const { run, samples, countAlive, idle, respond, finish, rest } = await openStubCluster()
         for (const [command, index, at, responses, ms] of commands) {
           void COMMANDS[command](run, index, at)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { rootBranch } from '../../../src/session/branches.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../../src/session/share/file.ts'
@@ -10,8 +10,8 @@ import { savedText } from '../../support/saved.ts'
 import { cases } from '../../support/scenarios.ts'
 
 describe('a saved file', () => {
-  test('round-trips for any scenario', () => {
-    fc.assert(
+  test('round-trips for any scenario', async () => {
+    await fc.assert(
       fc.property(cases(), fc.nat(5000), ({ scenario }, tick) => {
         const two = { ...rootBranch(1, scenario), parent: 0, name: 'two', change: 'removal' } as const
         const branches = [rootBranch(0, scenario), two]
@@ -151,8 +151,8 @@ describe('a saved file', () => {
     expect(readBack(change)).toMatchObject({ ok: false, error: { code } })
   })
 
-  test('never throws, whatever it contains', () => {
-    fc.assert(
+  test('never throws, whatever it contains', async () => {
+    await fc.assert(
       fc.property(fc.json(), (text) => {
         expect(() => parseRunFile(text, LOCAL_REGISTRY)).not.toThrow()
       }),

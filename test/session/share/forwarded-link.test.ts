@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { deflateSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { repairUrl } from '../../../src/app/browser/forwarded-url.ts'
 import { readCustomLessonFragment } from '../../../src/app/lessons/custom/custom-lesson.ts'
@@ -98,8 +98,8 @@ const SCENARIO_LINKS: Readonly<Record<LinkKind, ScenarioLink>> = {
 }
 
 describe('a forwarded link', () => {
-  test('of any kind holds what it held', () => {
-    fc.assert(
+  test('of any kind holds what it held', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...KINDS), contents, forwardings, (kind, content, forward) => {
         const json = JSON.stringify(content)
         const { hash, pathname, search } = forward(writeLink(kind, json))
@@ -112,8 +112,8 @@ describe('a forwarded link', () => {
     )
   })
 
-  test('that is deflated holds what it held', () => {
-    fc.assert(
+  test('that is deflated holds what it held', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...KINDS), contents, forwardings, (kind, content, forward) => {
         const json = JSON.stringify(content)
         const { hash } = forward(`#${kind}z=${deflateSync(json).toString('base64url')}`)
@@ -126,9 +126,9 @@ describe('a forwarded link', () => {
 
   test.each([release.crowdLink.fragment, release.planLink, release.lessonLink])(
     'that was published holds what it held (%#)',
-    (fragment) => {
+    async (fragment) => {
       const value = JSON.parse(Buffer.from(fragment.replace(/^.*=/, ''), 'base64url').toString())
-      fc.assert(
+      await fc.assert(
         fc.property(forwardings, (forward) => {
           expect(readLink(forward(fragment).hash)).toEqual({ ok: true, value })
         }),
@@ -136,9 +136,9 @@ describe('a forwarded link', () => {
     },
   )
 
-  test.each(KINDS)('gives the same digest (%s)', (kind) => {
+  test.each(KINDS)('gives the same digest (%s)', async (kind) => {
     const [contentOf, scenarioIn] = SCENARIO_LINKS[kind]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), forwardings, (seed, forward) => {
         const scenario = { nodes: 4, seed, actions: [{ at: 10, kind: 'kill', node: 1 }] }
         const { hash } = forward(writeLink(kind, JSON.stringify(contentOf(scenario))))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { isRunFragment, readFragment, writeFragment, writeLink } from '../../../src/session/share/link.ts'
@@ -32,12 +32,12 @@ describe('a link', () => {
     })
   })
 
-  test('round-trips', () => {
+  test('round-trips', async () => {
     const digest = fc.option(fc.stringMatching(/^[0-9a-f]{16}$/))
     const hidden = fc.subarray(['live', 'stale', 'down', 'message list', 'message ping-req'])
     const stamps = { member: fc.nat(255), stamp: fc.maxSafeInteger(), next: fc.constant(true as const) }
     const follows = fc.option(fc.record(stamps, { requiredKeys: ['member', 'stamp'] }))
-    fc.assert(
+    await fc.assert(
       fc.property(
         cases(),
         fc.nat(10_000_000),
@@ -110,10 +110,10 @@ describe('a link', () => {
 })
 
 describe('a hostile link', () => {
-  test('is rejected with an error and never throws', () => {
+  test('is rejected with an error and never throws', async () => {
     const units = fc.array(fc.nat(0xffff)).map((codes) => String.fromCharCode(...codes))
     const texts = fc.oneof(fc.string(), units, fc.base64String())
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         expect(codeOf(`#run=${text}`)).not.toBe(null)
       }),
@@ -122,7 +122,7 @@ describe('a hostile link', () => {
     const keys = fc.constantFrom('scenario', 'tick', 'selected', 'digest', '__proto__', 'version', 'nodes')
     const leaves = fc.oneof(fc.constantFrom(null, -1, 1e9, '', [], {}, true), fc.double(), fc.string())
     const values = fc.dictionary(keys, fc.oneof(leaves, fc.dictionary(keys, leaves)))
-    fc.assert(
+    await fc.assert(
       fc.property(values, (value) => {
         expect(typeof read(encode(JSON.stringify(value))).ok).toBe('boolean')
       }),

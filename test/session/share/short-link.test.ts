@@ -1,5 +1,5 @@
 import { deflateSync, inflateSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { answersName } from '../../../src/app/lessons/course/answered.ts'
 import {
@@ -36,12 +36,12 @@ const playlistFragment = (scenarios, title = 'Lecture') =>
 const digestOf = (scenario) => simulate(scenario, { rounds: 6 }).digest
 const errorOf = (link: string) => readLink(link, inflate).error?.code
 
-test('scenarios and playlists have the same digests through both kinds of link', () => {
+test('scenarios and playlists have the same digests through both kinds of link', async () => {
   const scenarios = fc.array(
     cases().map(({ scenario }) => scenario),
     { minLength: 1, maxLength: 3 },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(scenarios, fc.string({ unit: 'grapheme' }), (stops, title) => {
       const digests = stops.map(digestOf)
       const plain = [LONG_PAGE + runFragment(stops[0]), LONG_PAGE + playlistFragment(stops, `课 ${title}`)]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
 import { NEVER } from '../../../src/sim/core/time/clock.ts'
@@ -28,14 +28,14 @@ describe('the monotonic clock', () => {
     expect(clock.tickAfter(1000, 20)).toBe(NEVER)
   })
 
-  test('never goes back, and finds the first tick at which it exceeds a reading', () => {
+  test('never goes back, and finds the first tick at which it exceeds a reading', async () => {
     const one = fc.record({
       at: fc.nat(100),
       ppt: fc.integer({ min: -1000, max: 3000 }),
       forTicks: fc.integer({ min: 1, max: 60 }),
     })
     const drifts = fc.array(one, { maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(drifts, fc.nat(200), fc.nat(5000), (all, now, more) => {
         const sorted = all.sort((a, b) => a.at - b.at)
         const clock = clockUnder(...sorted.map(({ at, ppt, forTicks }) => drift(at, ppt, forTicks)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type Action,
@@ -112,10 +112,10 @@ describe('reading a scenario', () => {
       expect(codeOf(JSON.parse(JSON.stringify(raw)))).toMatch(/^unknown-/)
   })
 
-  test('never throws, whatever the input', () => {
+  test('never throws, whatever the input', async () => {
     const keys = fc.constantFrom('version', 'protocol', 'nodes', 'seed', 'params', 'actions', '__proto__')
     const raws = fc.oneof(fc.jsonValue(), fc.dictionary(keys, fc.jsonValue()))
-    fc.assert(
+    await fc.assert(
       fc.property(raws, (raw) => {
         expect(typeof readScenario(raw, LOCAL_REGISTRY).ok).toBe('boolean')
       }),
@@ -123,8 +123,8 @@ describe('reading a scenario', () => {
     )
   })
 
-  test('round-trips, with or without defaults', () => {
-    fc.assert(
+  test('round-trips, with or without defaults', async () => {
+    await fc.assert(
       fc.property(cases(), ({ scenario }) => {
         for (const form of [scenario, withoutDefaults(scenario, LOCAL_REGISTRY)]) {
           const again = readScenario(JSON.parse(JSON.stringify(form)), LOCAL_REGISTRY)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
 import { createSlowdown } from '../../../src/sim/core/actions/schedule.ts'
@@ -23,9 +23,9 @@ describe('a slow node', () => {
     ])
   })
 
-  test('runs on the earliest allowed tick', () => {
+  test('runs on the earliest allowed tick', async () => {
     const some = fc.record({ at: fc.nat(60), every: fc.integer({ min: 1, max: 12 }), forTicks: fc.nat(40) })
-    fc.assert(
+    await fc.assert(
       fc.property(some, fc.nat(120), ({ at, every, forTicks }, tick) => {
         const until = forTicks === 0 ? Number.POSITIVE_INFINITY : at + forTicks
         let first = tick

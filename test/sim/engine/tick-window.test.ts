@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   faultReasonCode,
@@ -16,12 +16,12 @@ import {
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { CASES } from '../../support/cases.ts'
 
-test('a posting round-trips, also as an unsigned word', () => {
+test('a posting round-trips, also as an unsigned word', async () => {
   const reason = fc.oneof(
     fc.constantFrom(-1, GONE),
     fc.constantFrom(...FAULTS).map(({ kind }) => faultReasonCode(kind)),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(MAXIMUM_MEMBERS - 1), reason, fc.boolean(), (to, lost, copy) => {
       for (const word of [
         packPosting(to, lost, copy),

@@ -1,5 +1,5 @@
 /** Clock faults: their effect on timestamps, and how the skew limit contains it. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
@@ -139,8 +139,8 @@ describe('the tick after a reading', () => {
   )
   const timed = fc.record({ at: fc.nat(400), forTicks: fc.nat(200), action })
 
-  test('is the first at which the clock reads more, until the next clock change', () => {
-    fc.assert(
+  test('is the first at which the clock reads more, until the next clock change', async () => {
+    await fc.assert(
       fc.property(fc.array(timed, { maxLength: 5 }), fc.nat(600), fc.nat(30_000), (all, now, ms) => {
         const clock = clockOf(
           all.map(({ at, forTicks, action: { kind, ...fields } }) => ({

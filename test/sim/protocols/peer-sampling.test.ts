@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createSimulation } from '../../../src/library/simulation.ts'
 import { unpackDiagnostic } from '../../../src/sim/core/user-code/diagnostic.ts'
@@ -109,7 +109,7 @@ describe('a merge', () => {
     expect(membersOf(node.state.view)).toEqual(kept)
   })
 
-  test('never leaves a view too long, or with its owner or a duplicate', () => {
+  test('never leaves a view too long, or with its owner or a duplicate', async () => {
     const offer = fc.array(fc.record({ member: fc.nat(19), age: fc.nat(9) }), { maxLength: 12 })
     const params = fc.record({
       viewSize: fc.integer({ min: 2, max: 9 }),
@@ -124,7 +124,7 @@ describe('a merge', () => {
         expect(new Set([0, ...members]).size).toBe(given.viewSize + 1)
       }
     })
-    fc.assert(property, { numRuns: CASES.plain })
+    await fc.assert(property, { numRuns: CASES.plain })
   })
 })
 

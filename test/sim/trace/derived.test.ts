@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { frameAt, perKey, perTrace } from '../../../src/sim/trace/derived.ts'
 import { createFrameValue } from '../../../src/sim/trace/queries/convergence.ts'
@@ -37,8 +37,8 @@ describe('derived data', () => {
 })
 
 describe('the frame at a position', () => {
-  test('matches the trace after any change', () => {
-    fc.assert(
+  test('matches the trace after any change', async () => {
+    await fc.assert(
       fc.property(budgets, operations, (budget, all) => {
         const fixture = createTraceUnderTest(budget)
         const { trace } = fixture

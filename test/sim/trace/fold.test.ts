@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/records/digest.ts'
 import { createFold, type Fold, type FoldRules } from '../../../src/sim/trace/fold.ts'
@@ -59,8 +59,8 @@ function insistOn(
 describe('after any change to a trace', () => {
   test(
     'a fold is correct and knows as much as a fresh one',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(budgets, operations, (budget, all) => {
           const fixture = createTraceUnderTest(budget)
           const folds = [earliest, middle].map((one) => ({ one, fold: createFold(fixture.trace, one) }))

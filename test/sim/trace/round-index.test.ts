@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EMPTY_DIGEST } from '../../../src/sim/core/records/digest.ts'
 import { createRoundIndex } from '../../../src/sim/trace/derived.ts'
@@ -19,8 +19,8 @@ function countingIndex(rounds: number, max: number) {
 }
 
 describe('an index of rounds', () => {
-  test('matches each round in memory after any change to the trace, and is empty for others', () => {
-    fc.assert(
+  test('matches each round in memory after any change to the trace, and is empty for others', async () => {
+    await fc.assert(
       fc.property(budgets, operations, (budget, all) => {
         const fixture = createTraceUnderTest(budget)
         const { trace } = fixture

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/records/digest.ts'
 import { cloneFrame, emptyFrame, type Frame, foldFrame } from '../../../src/sim/trace/frame.ts'

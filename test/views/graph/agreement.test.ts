@@ -1,6 +1,6 @@
 /** The bubbles agree with the frame, and are legible on every stage. */
 import { cross } from 'd3'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'

@@ -1,6 +1,6 @@
 /** The arrows of the past: one node's path, a tree's branches, and the crosses of the messages that failed. */
 import { min, range } from 'd3'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { reasonOf } from '../../../src/model/cards/claims.ts'

@@ -1,6 +1,6 @@
 /** Every number and bar on the graph is read back from the picture and compared with the frame. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { recentFlights } from '../../../src/model/simulated/messages-in-flight.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Point } from '../../../src/ui/draw/geometry.ts'
 import { splitByLine } from '../../../src/views/graph/partition-layer.tsx'
@@ -37,9 +37,9 @@ describe('a line through the cluster', () => {
     expect(splitByLine([], CORNERS)).toBeNull()
   })
 
-  test('that is straight splits it into half-planes, in either drawing direction', () => {
+  test('that is straight splits it into half-planes, in either drawing direction', async () => {
     const point = fc.record({ x: fc.integer({ min: 0, max: 600 }), y: fc.integer({ min: 0, max: 400 }) })
-    fc.assert(
+    await fc.assert(
       fc.property(point, point, fc.array(point, { minLength: 2, maxLength: 20 }), (a, b, positions) => {
         fc.pre(Math.hypot(a.x - b.x, a.y - b.y) > 60)
         const sideOf = ({ x, y }: Point) => (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { BELIEFS, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
@@ -36,8 +36,8 @@ const layoutOf = (nodes, room, around?) =>
   fittedLayout({ rows: nodes, columns: nodes }, room, around ?? FIRST_CELL, around !== undefined)
 
 describe('the geometry of the matrix', () => {
-  test('keeps all cells within bounds, and a heat map aligned to device pixels', () => {
-    fc.assert(
+  test('keeps all cells within bounds, and a heat map aligned to device pixels', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, (nodes, room) => {
         const { grid, margin } = layoutOf(nodes, room)
         const { cell, x: left, y: top } = grid
@@ -60,9 +60,9 @@ describe('the geometry of the matrix', () => {
     expect(presented).toBe(2 * plain)
   })
 
-  test('finds every cell at its centre, in the matrix and in the lens', () => {
+  test('finds every cell at its centre, in the matrix and in the lens', async () => {
     let lenses = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, fc.nat(), fc.nat(), (nodes, room, a, b) => {
         const spot = { row: a % nodes, column: b % nodes }
         const { grid, lens } = layoutOf(nodes, room, spot)
@@ -87,8 +87,8 @@ describe('the geometry of the matrix', () => {
     expect(layoutOf(12, phone, { row: 0, column: 0 }).lens).not.toBe(null)
   })
 
-  test('shows the last cell whole when long names are scrolled to their end', () => {
-    fc.assert(
+  test('shows the last cell whole when long names are scrolled to their end', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 300 }), rooms, (count, room) => {
         const names = Array(count).fill('web-10')
         const { extent } = scrollingLayout(names, count, room, { x: 0, y: 0 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { loggedHistory } from '../../../src/model/logged/history.ts'
@@ -6,8 +6,8 @@ import { wallClock } from '../../../src/model/logged/text.ts'
 import { createReplay } from '../../../src/session/incident/replay.ts'
 import { anyIncident } from '../../support/incidents.ts'
 
-test("a logged member's spans cover the time axis without a hole", () => {
-  fc.assert(
+test("a logged member's spans cover the time axis without a hole", async () => {
+  await fc.assert(
     fc.property(anyIncident, (incident) => {
       const history = loggedHistory(createReplay(incident), en)
       const range = history.following(800)
@@ -22,9 +22,9 @@ test("a logged member's spans cover the time axis without a hole", () => {
   )
 })
 
-test('each label of a zoomed axis gives the time at its place', () => {
+test('each label of a zoomed axis gives the time at its place', async () => {
   let labelled = 0
-  fc.assert(
+  await fc.assert(
     fc.property(anyIncident, fc.constantFrom(1, 2), (incident, textScale) => {
       const replay = createReplay(incident)
       const range = { fromTick: replay.axis.length / 4, spanTicks: replay.axis.length / 2 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type ActiveFault, activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
 import type { Action } from '../../../src/sim/core/scenario.ts'
@@ -34,8 +34,8 @@ describe('lanes', () => {
     minWidth: fc.constantFrom(20, 40),
   })
 
-  test('show each fault once, alone or in a group, without overlap', () => {
-    fc.assert(
+  test('show each fault once, alone or in a group, without overlap', async () => {
+    await fc.assert(
       fc.property(items, rooms, (list, room) => {
         const { bars, groups, rows } = layoutLanes(list, room)
         const shown = [...bars.map(({ key }) => key), ...groups.flatMap(({ keys }) => keys)]

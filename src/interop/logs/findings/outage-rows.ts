@@ -39,7 +39,7 @@ export function rowsOf(all: readonly Outage[]): Row[] {
   // An outage with an unknown start joins no group, and must not divide one.
   const rows: Row[] = all.filter(({ beganEarlier }) => beganEarlier).map((outage) => [outage])
   const outages = all.filter(({ beganEarlier }) => !beganEarlier)
-  for (let from = 0; from < outages.length; ) {
+  for (let from = 0; from < outages.length;) {
     const together = countTogether(outages, from)
     const count = together >= MIN_TOGETHER ? together : 1
     rows.push(outages.slice(from, from + count))

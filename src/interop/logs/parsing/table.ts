@@ -92,7 +92,7 @@ function columnsOf(header: string): Columns | undefined {
  */
 function cellsOf(row: string, separator: string): string[] | null {
   const cells: string[] = []
-  for (let start = 0; start <= row.length; ) {
+  for (let start = 0; start <= row.length;) {
     const open = row[start] === ' ' ? start + 1 : start
     const isQuoted = row[open] === '"'
     const close = isQuoted ? closingQuote(row, open, separator) : start

@@ -40,7 +40,7 @@ describe.each(someOf(DECLARATIONS, 1))('$name', ({ name }) => {
         await drawAt(run, 0)
         run.player.setFollowsFocus(followsFocus)
         // A rumour runs out of steps.
-        for (let last = -1; last < position() && position() < 30 * ticksPerRound; ) {
+        for (let last = -1; last < position() && position() < 30 * ticksPerRound;) {
           last = position()
           const caption = await pressStep(run, 1, t)
           expect(caption, `at ${position()}`).toMatch(/\S[.。]$/)

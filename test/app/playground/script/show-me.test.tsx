@@ -43,6 +43,13 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
+/** Renders the inspector, and adds the lines that the debugger marks to `marked`. */
+function Debugger({ run, text, marked }) {
+  const debug = useDebugger(run, text)
+  marked.push(...debug.step.marks.map(({ line }) => text.split('\n')[line - 1]))
+  return <RunInspector run={run} text={text} debug={debug} />
+}
+
 /** Puts a script into the lab, runs the test that it fails, and opens the failure. */
 async function showMe(name: string, failed: string) {
   vi.spyOn(scriptCheck, 'startScriptCheck').mockImplementation((request, onResult) => {
@@ -62,12 +69,7 @@ async function showMe(name: string, failed: string) {
   run.player.draw(0, false)
 
   const marked: string[] = []
-  function Debugger() {
-    const debug = useDebugger(run, text)
-    marked.push(...debug.step.marks.map(({ line }) => text.split('\n')[line - 1]))
-    return <RunInspector run={run} text={text} debug={debug} />
-  }
-  const panel = markupOf(<Debugger />, t, page)
+  const panel = markupOf(<Debugger run={run} text={text} marked={marked} />, t, page)
   const results = markupOf(<GradeResults run={run} grade={grade} tests={readTests()} />, t, page)
   return {
     marked,

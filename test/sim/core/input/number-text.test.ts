@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { LOSS } from '../../../../src/sim/core/actions/steady-loss.ts'
 import { parseNumberList } from '../../../../src/sim/core/input/number-list.ts'
@@ -73,7 +73,7 @@ describe('a number', () => {
     expect(parseNumber(' \u3000')).toEqual({ kind: 'empty' })
   })
 
-  test('in any country’s notation is read correctly, or is one of the choices', () => {
+  test('in any country’s notation is read correctly, or is one of the choices', async () => {
     const tags = fc.constantFrom('en', 'de', 'fr', 'de-CH', 'en-IN', 'sv', 'zh-u-nu-fullwide')
     const hundredths = fc.integer({ min: -1e10, max: 1e10 })
     const check = (tag: string, amount: number, fractional: boolean): void => {
@@ -82,7 +82,7 @@ describe('a number', () => {
       if (reading.kind === 'ambiguous') expect(reading.values).toContain(value)
       else expect(reading).toEqual({ kind: 'value', value })
     }
-    fc.assert(fc.property(tags, hundredths, fc.boolean(), check), { numRuns: CASES.plain })
+    await fc.assert(fc.property(tags, hundredths, fc.boolean(), check), { numRuns: CASES.plain })
   })
 })
 
@@ -145,13 +145,13 @@ describe('a list', () => {
   })
 })
 
-test('no text makes a parser throw or return a number that is not finite', () => {
+test('no text makes a parser throw or return a number that is not finite', async () => {
   const texts = fc.string({ unit: fc.constantFrom(...'00159 ,.;-…e%smk秒'), maxLength: 14 })
   const check = (text: string): void => {
     for (const reading of [parseNumber(text, MS), parseNumberList(text, MS)])
       expect(JSON.stringify(reading)).not.toContain('null')
   }
-  fc.assert(fc.property(texts, check), { numRuns: CASES.plain })
+  await fc.assert(fc.property(texts, check), { numRuns: CASES.plain })
 })
 
 test('the digits of every decimal numbering system are read', () => {

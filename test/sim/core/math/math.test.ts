@@ -1,5 +1,5 @@
 /** Compares ln, log10 and exp with the Math functions, which are accurate to all but the last digit. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { exp, ln, log10 } from '../../../../src/sim/core/math/math.ts'
 import { share } from '../../../support/cases.ts'
@@ -17,14 +17,14 @@ function expectClose(found: number, wanted: number, what: string): void {
   if (!(error <= TOLERANCE * Math.abs(wanted))) throw new Error(`${what} is ${found} and not ${wanted}`)
 }
 
-function check(numbers: fc.Arbitrary<number>, claim: (x: number) => void): void {
-  fc.assert(fc.property(numbers, claim), { numRuns: RUNS })
+async function check(numbers: fc.Arbitrary<number>, claim: (x: number) => void): Promise<void> {
+  await fc.assert(fc.property(numbers, claim), { numRuns: RUNS })
 }
 
 describe('the logarithm', () => {
-  test('is accurate to 1e-12 for every positive number', () => {
-    check(positive, (x) => expectClose(ln(x), Math.log(x), `ln ${x}`))
-    check(positive, (x) => expectClose(log10(x), Math.log10(x), `log10 ${x}`))
+  test('is accurate to 1e-12 for every positive number', async () => {
+    await check(positive, (x) => expectClose(ln(x), Math.log(x), `ln ${x}`))
+    await check(positive, (x) => expectClose(log10(x), Math.log10(x), `log10 ${x}`))
   })
 
   test('keeps the exact bits that published runs depend on', () => {
@@ -34,9 +34,9 @@ describe('the logarithm', () => {
     ])
   })
 
-  test('keeps full precision near 1', () => {
-    check(nearOne, (x) => expectClose(ln(x), Math.log(x), `ln ${x}`))
-    check(nearOne, (x) => expectClose(log10(x), Math.log10(x), `log10 ${x}`))
+  test('keeps full precision near 1', async () => {
+    await check(nearOne, (x) => expectClose(ln(x), Math.log(x), `ln ${x}`))
+    await check(nearOne, (x) => expectClose(log10(x), Math.log10(x), `log10 ${x}`))
   })
 
   test('is accurate at all powers of two, from the smallest to the largest', () => {
@@ -72,11 +72,13 @@ describe('the logarithm', () => {
 })
 
 describe('the exponential function', () => {
-  test('is accurate to 1e-12 for normal results', () => {
-    check(fc.double({ min: -708, max: 709, noNaN: true }), (x) =>
+  test('is accurate to 1e-12 for normal results', async () => {
+    await check(fc.double({ min: -708, max: 709, noNaN: true }), (x) =>
       expectClose(exp(x), Math.exp(x), `exp ${x}`),
     )
-    check(fc.double({ min: -1, max: 1, noNaN: true }), (x) => expectClose(exp(x), Math.exp(x), `exp ${x}`))
+    await check(fc.double({ min: -1, max: 1, noNaN: true }), (x) =>
+      expectClose(exp(x), Math.exp(x), `exp ${x}`),
+    )
   })
 
   test('is accurate to the last digit for subnormal results', () =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { LOSS } from '../../../../src/sim/core/actions/steady-loss.ts'
 import { formatMembers, inMemberSet, parseMembers } from '../../../../src/sim/core/members/member-set.ts'
@@ -150,8 +150,8 @@ describe('a member set', () => {
     for (const text of ['', '0-11']) expect(read(all, text)).toBe('')
   })
 
-  test('round-trips and answers membership queries', () => {
-    fc.assert(
+  test('round-trips and answers membership queries', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(40), { minLength: 1 }), (members) => {
         const text = formatMembers(members)
         expect(parseMembers(text, 41)).toEqual([...members].sort((a, b) => a - b))

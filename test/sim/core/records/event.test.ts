@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   CELL,
@@ -40,9 +40,9 @@ import { CASES, share } from '../../../support/cases.ts'
 import { highWord, lowWord } from '../../../support/words.ts'
 
 describe('an event', () => {
-  test('carries its kind, its node and its detail in one word', () => {
+  test('carries its kind, its node and its detail in one word', async () => {
     const parts = fc.tuple(fc.nat(15), fc.nat(MAXIMUM_MEMBERS - 1), fc.nat(16383))
-    fc.assert(
+    await fc.assert(
       fc.property(parts, ([kind, node, detail]) => {
         const head = headWord(kind, node, detail)
         expect([eventKind(head), eventNode(head), eventDetail(head)]).toEqual([kind, node, detail])
@@ -52,10 +52,10 @@ describe('an event', () => {
     )
   })
 
-  test('holds any integer timestamp, negative or wider than 32 bits', () => {
+  test('holds any integer timestamp, negative or wider than 32 bits', async () => {
     const edges = [0, -1, 1, 4294967295, 4294967296, -4294967296, -4294967297, 8640000000000000]
     const stamps = fc.oneof(fc.constantFrom(...edges), fc.integer({ min: -(2 ** 52), max: 2 ** 52 }))
-    fc.assert(
+    await fc.assert(
       fc.property(stamps, (ms) => {
         const [low, high] = Uint32Array.of(lowWord(ms), highWord(ms))
         expect(fromWords(low as number, high as number)).toBe(ms)
@@ -99,9 +99,9 @@ describe('the event encoding', () => {
 })
 
 describe('the event writer', () => {
-  test('keeps every word as it grows, for any sequence of writes', () => {
+  test('keeps every word as it grows, for any sequence of writes', async () => {
     const lengths = fc.array(fc.integer({ min: 1, max: 6 }), { minLength: 200, maxLength: 600 })
-    fc.assert(
+    await fc.assert(
       fc.property(lengths, (all) => {
         const writer = createEventWriter()
         const expected: number[] = []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { clockAt, firstTickAfter, NEVER, roundOf } from '../../../../src/sim/core/time/clock.ts'
 import { CASES } from '../../../support/cases.ts'
@@ -10,8 +10,8 @@ const timeBase = fc.record({
 const tick = fc.integer({ min: 0, max: 100_000_000 })
 
 describe('the clock', () => {
-  test('reads whole rounds exactly, so that ages of whole rounds are exact', () => {
-    fc.assert(
+  test('reads whole rounds exactly, so that ages of whole rounds are exact', async () => {
+    await fc.assert(
       fc.property(timeBase, fc.nat(1_000_000), (one, round) => {
         expect(clockAt(round * one.ticksPerRound, one)).toBe(round * one.roundMs)
       }),
@@ -19,8 +19,8 @@ describe('the clock', () => {
     )
   })
 
-  test('reads the elapsed whole milliseconds', () => {
-    fc.assert(
+  test('reads the elapsed whole milliseconds', async () => {
+    await fc.assert(
       fc.property(timeBase, tick, (one, at) => {
         const exact = (BigInt(at) * BigInt(one.roundMs)) / BigInt(one.ticksPerRound)
         expect(BigInt(clockAt(at, one))).toBe(exact)
@@ -29,8 +29,8 @@ describe('the clock', () => {
     )
   })
 
-  test('finds the first tick at which it exceeds a reading', () => {
-    fc.assert(
+  test('finds the first tick at which it exceeds a reading', async () => {
+    await fc.assert(
       fc.property(timeBase, tick, (one, at) => {
         const ms = clockAt(at, one)
         const first = firstTickAfter(ms, one)

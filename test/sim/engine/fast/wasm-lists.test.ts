@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import wabt from 'wabt'
 import { inProject } from '../../../../scripts/project.mjs'
@@ -18,7 +18,7 @@ test('the embedded WebAssembly matches its source', async () => {
   expect(LIST_WASM_BASE64).toBe(Buffer.from(buffer).toString('base64'))
 })
 
-test('the SIMD operations match the scalar ones', () => {
+test('the SIMD operations match the scalar ones', async () => {
   const width = 24
   const length = 2 * width
   const numbers = fc.array(fc.oneof(fc.nat(3), fc.nat(65_535)), {
@@ -37,7 +37,7 @@ test('the SIMD operations match the scalar ones', () => {
     const found = there === 0 ? null : work.nth(3 * length, place % there)
     return { left, found, all: [...new Uint16Array(memory.buffer, 0, 4 * width)] }
   }
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, fc.nat(width), (lists, place) => {
       expect(outcome(createListOps, lists, place)).toEqual(outcome(createPlainListOps, lists, place))
     }),

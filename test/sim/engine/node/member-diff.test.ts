@@ -29,7 +29,7 @@ function watched(nodes: number) {
 /** Formats the encoded events as text. */
 function describeEvents(words: Uint32Array): string[] {
   const events: string[] = []
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const [head = 0, a = 0, b = 0] = words.subarray(at)
     const detail = eventDetail(head)
     const names: Readonly<Record<number, string>> = {

@@ -116,6 +116,25 @@ describe('a suspicion', () => {
     one.hear(1, GOSSIP, telling(aliveUpdate(2, 2, 0, 0)))
     expect(one.state.notes[0][2]).toBe(0)
   })
+
+  test('at a newer incarnation replaces the old one, with its own timer', () => {
+    const one = member(3)
+    one.hear(3, GOSSIP, telling(accusationUpdate('suspect', 1, 1, 3)))
+    const first = one.state.suspicions.get(1)
+    one.advance(400)
+    one.hear(3, GOSSIP, telling(accusationUpdate('suspect', 1, 2, 3)))
+    expect(one.state.suspicions.size).toBe(1)
+    expect(one.state.suspicions.get(1)?.deadlineTick).toBe((first?.deadlineTick ?? 0) + 400)
+  })
+
+  test('that times out removes the member from the probe order in the paper, while memberlist keeps it for a while', () => {
+    const isInOrder = (params: object) => {
+      const one = member(2, { ...params })
+      one.hear(1, GOSSIP, telling(accusationUpdate('dead', 2, 1, 1)))
+      return one.state.order.includes(2)
+    }
+    expect([isInOrder({}), isInOrder(MEMBERLIST)]).toEqual([false, true])
+  })
 })
 
 describe('push-pull lists', () => {
@@ -139,27 +158,6 @@ describe('push-pull lists', () => {
       telling(accusationUpdate('dead', 2, 1, 1), accusationUpdate('dead', 3, 1, 3)),
     )
     expect(beliefs(one)).toEqual([LIVE, LIVE, SUSPECT, REMOVED, 0])
-  })
-})
-
-describe('a suspicion', () => {
-  test('at a newer incarnation replaces the old one, with its own timer', () => {
-    const one = member(3)
-    one.hear(3, GOSSIP, telling(accusationUpdate('suspect', 1, 1, 3)))
-    const first = one.state.suspicions.get(1)
-    one.advance(400)
-    one.hear(3, GOSSIP, telling(accusationUpdate('suspect', 1, 2, 3)))
-    expect(one.state.suspicions.size).toBe(1)
-    expect(one.state.suspicions.get(1)?.deadlineTick).toBe((first?.deadlineTick ?? 0) + 400)
-  })
-
-  test('that times out removes the member from the probe order in the paper, while memberlist keeps it for a while', () => {
-    const isInOrder = (params: object) => {
-      const one = member(2, { ...params })
-      one.hear(1, GOSSIP, telling(accusationUpdate('dead', 2, 1, 1)))
-      return one.state.order.includes(2)
-    }
-    expect([isInOrder({}), isInOrder(MEMBERLIST)]).toEqual([false, true])
   })
 })
 

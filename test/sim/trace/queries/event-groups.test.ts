@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { en } from '../../../../src/locales/en.ts'
 import { describeTransientEvents } from '../../../../src/model/simulated/event-feed.ts'
@@ -45,12 +45,12 @@ test.each([
   expect(groupEvents(events).map((line) => describeTransientEvents(line, false, en))).toEqual(sentences)
 })
 
-test('the lines hold each event once, are in order, and have the last word on each belief last', () => {
+test('the lines hold each event once, are in order, and have the last word on each belief last', async () => {
   const entries = fc.array(fc.tuple(fc.nat(3), fc.integer({ min: 4, max: 6 })), {
     maxLength: 40,
     size: 'max',
   })
-  fc.assert(
+  await fc.assert(
     fc.property(entries, fc.nat(40), (changed, healTick) => {
       const events = flips(changed, new Set(['0 4', '1 4', '2 5']))
       const lines = groupEvents(events, ({ tick, node }) => node === 4 && tick < healTick)

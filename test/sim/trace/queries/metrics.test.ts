@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   ABSENT,
@@ -180,9 +180,9 @@ const MAX_TICKS = 400
 const PARTS = 200
 
 describe('in any scenario', () => {
-  test('the agreed event occurs exactly when the cluster converges', () => {
+  test('the agreed event occurs exactly when the cluster converges', async () => {
     let agreements = 0
-    fc.assert(
+    await fc.assert(
       fc.property(cases(), ({ scenario, rounds }) => {
         const trace = traceOf(scenario, play(scenario, rounds))
         const frame = trace.firstFrame()

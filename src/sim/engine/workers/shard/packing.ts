@@ -83,7 +83,7 @@ export function unpackBlock(block: MessageBlock): Message[] {
   // Read as doubles, the fields would each be boxed on the heap.
   const integerAt = (at: number): number => Math.trunc(row[at] as number)
   let bodyIndex = 0
-  for (let at = 1; at < row.length; ) {
+  for (let at = 1; at < row.length;) {
     const length = row[at + 8] as number
     const list = at + MESSAGE_HEAD
     const message: Message = {

@@ -1,5 +1,5 @@
 import { serialize } from 'node:v8'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { nodeScheduleOf } from '../../../../../src/sim/core/actions/node-schedule.ts'
 import { scheduleOf } from '../../../../../src/sim/core/actions/schedule.ts'
@@ -22,14 +22,14 @@ import {
 import { CASES } from '../../../../support/cases.ts'
 import { scenarioOf } from '../../../../support/play.ts'
 
-test('reports round-trip through a reused buffer', () => {
+test('reports round-trip through a reused buffer', async () => {
   const pool = createBufferPool<Uint32Array>(Uint32Array)
   const words = fc.array(fc.nat(), { maxLength: 6 }).map((list) => Uint32Array.from(list))
   const [tick, node] = [fc.nat(), fc.nat()]
   const ticks = { wakeTick: tick, sendTick: tick, quitTick: tick }
   const report = fc.record({ node, ...ticks, posted: words, words })
   const call = fc.record({ shard: fc.nat(MAXIMUM_MEMBERS), isFirst: fc.boolean() })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(report), fc.array(call), (reports, calls) => {
       expect(unpackReports(packReports(reports, calls, pool))).toEqual({ reports, calls })
     }),
@@ -48,7 +48,7 @@ test('a plain work order is packed as numbers and round-trips', () => {
   expect(packWork({ ...work, starts: [{ start, memory: null }] })).toHaveProperty('type', 'open')
 })
 
-test('messages round-trip through a block, whatever their bodies', () => {
+test('messages round-trip through a block, whatever their bodies', async () => {
   const pool = createBufferPool<Float64Array>(Float64Array)
   const body = fc.oneof(
     fc.array(fc.double()).map((list) => Float64Array.from(list)),
@@ -66,7 +66,7 @@ test('messages round-trip through a block, whatever their bodies', () => {
     dueTick: tick,
     transport: fc.constantFrom('datagram' as const, 'stream' as const),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), fc.array(message), (window, messages) => {
       const block = packBlock(window, messages, pool)
       expect([blockWindow(block), unpackBlock(block)]).toEqual([window, messages])
