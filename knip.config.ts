@@ -5,7 +5,7 @@ export default {
   entry: [
     'src/{main.tsx,index.ts,cli/main.ts,element/index.ts}!',
     // These are loaded by their paths.
-    'scripts/docs/{figures/split.ts,parameter-reference.ts,pictures/thumbnail-sources.ts}',
+    'scripts/docs/{figures/split.ts,parameter-reference.ts}',
     'scripts/scorm/{lesson.js,package.ts}',
     'test/bench/main.ts',
     'test/bench/page/page.ts!',

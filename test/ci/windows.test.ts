@@ -15,7 +15,7 @@ test('an absolute path, as on another drive, is not joined to the root', () => {
   expect(inProject('a')).toBe(join(root, 'a'))
 })
 
-test('npm is started by a shell without separate arguments, for which Node 24 warns', () => {
+test('npm is started by a shell without separate arguments, for which Node warns', () => {
   const script = `
     import processes from 'node:child_process'
     import fs from 'node:fs'

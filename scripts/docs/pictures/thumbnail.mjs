@@ -1,7 +1,7 @@
 // Takes the small pictures of the Lessons and Experiments pages. They are shapes in the theme's colours.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { pathToFileURL } from 'node:url'
-import { bundle } from '../../build/bundle.mjs'
+import { QUESTIONS } from '../../../src/app/experiments/questions.ts'
+import { LESSONS } from '../../../src/lessons/registry.ts'
 import { inProject } from '../../project.mjs'
 import { linkTo, waitForRest } from './screenshot.mjs'
 import { MOMENTS } from './thumbnail-list.mjs'
@@ -27,13 +27,6 @@ const DEFAULTS = {
 
 const LESSON_FILE = 'src/app/thumbnails/lesson-thumbnails.json'
 const EXPERIMENT_FILE = 'src/app/thumbnails/experiment-thumbnails.json'
-
-/** @type {{ LESSONS: LessonEntry[], QUESTIONS: { name: string, text: string }[] }} */
-const { LESSONS, QUESTIONS } = await import(
-  pathToFileURL(await bundle('thumbnails', 'scripts/docs/pictures/thumbnail-sources.ts')).href
-)
-
-export { LESSONS }
 
 /**
  * By name, the function that takes and saves a thumbnail, and returns its size in bytes.
