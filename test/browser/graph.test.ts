@@ -253,6 +253,28 @@ test('zooming brings the tables back by wheel, keys and button', async ({ page }
   await expect(graph).toHaveAttribute('data-level', 'card')
 })
 
+test('the view follows the keyboard when the focus moves twice within a frame', async ({ page }) => {
+  await openPage(page, '/')
+  await call(page, 'step', 8)
+  for (const key of 'iii') await page.keyboard.press(key)
+  await waitForLayout(page)
+  const nodes = page.locator('.graph-node')
+  for (const [first, last] of [
+    [6, 11],
+    [3, 8],
+    [1, 5],
+  ]) {
+    await nodes.evaluateAll(
+      (all, order) => {
+        for (const node of order) all[node].focus({ preventScroll: true })
+      },
+      [first, last],
+    )
+    await waitForLayout(page)
+    await expect(nodes.nth(last)).toBeInViewport({ timeout: 2000 })
+  }
+})
+
 const centresOf = (page) =>
   page.locator('.graph-node').evaluateAll((nodes) =>
     nodes.map((node) => {

@@ -20,7 +20,6 @@ import { ringedNodeOf } from '../../model/simulated/ringed-node.ts'
 import { useViewState } from '../../model/use-run.ts'
 import { showsPanel } from '../../session/page-parts.ts'
 import type { SessionProps } from '../../session/session.ts'
-import { contains } from '../../ui/draw/geometry.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
@@ -79,15 +78,13 @@ export function GraphView({ run }: SessionProps) {
   const [reached, setReached] = useState<number | null>(null)
   const first = (isDense ? cluster?.focus : cluster?.order[0]) ?? 0
   const stop = reached !== null && reached < size ? reached : first
-  const { centreOn } = zoom
+  const { bringIntoView } = zoom
   const reach = useCallback(
     (node: number): void => {
       setReached(node)
-      const input = renderer.current?.input
-      const position = input?.positions[node]
-      if (input && position && !contains({ x: 0, y: 0, ...input.viewport.size }, position)) centreOn(position)
+      bringIntoView(node)
     },
-    [renderer, centreOn],
+    [bringIntoView],
   )
   useEffect(() => {
     if (isDense && selected !== null) reach(selected)

@@ -4,7 +4,7 @@ import { zoom as createZoom, select, type ZoomTransform, zoomIdentity, zoomTrans
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { watchPart } from '../../session/store.ts'
 import { canScroll } from '../../ui/can-scroll.ts'
-import { clamp, type Point } from '../../ui/draw/geometry.ts'
+import { clamp, contains, type Point } from '../../ui/draw/geometry.ts'
 import { usePainter, useVisible } from '../../ui/painters.ts'
 import { useShell } from '../shell.ts'
 import { NO_ZOOM, project, unproject, type Viewport } from './layout/projection.ts'
@@ -19,8 +19,8 @@ export interface GraphZoom {
   /** Zooms by a factor, towards the selected node or else the focus member. */
   by(factor: number): void
   reset(): void
-  /** Pans so that a point of the screen moves to the middle. */
-  centreOn(at: Point): void
+  /** Pans a node to the middle if it is off the stage. */
+  bringIntoView(node: number): void
 }
 
 /** A drag shorter than this is a click, in pixels. */
@@ -58,18 +58,25 @@ export function useZoom(
       behaviour.scaleExtent([1, renderer.current?.maxZoom ?? 1]).extent(extent)
       return select(element())
     }
+    const centreOn = (at: Point, painted: SceneInput): void =>
+      behaviour.translateTo(limited(), ...unzoomed(at, painted))
     return {
       behaviour,
+      centreOn,
       by(factor: number): void {
         const input = renderer.current?.input
         const position = input?.positions[input.cluster.selected ?? input.cluster.focus]
-        const towards = position && factor > 1 && zoomTransform(element()).invert([position.x, position.y])
         behaviour.scaleBy(limited(), factor)
-        if (towards) behaviour.translateTo(limited(), ...towards)
+        if (position && factor > 1) centreOn(position, input)
       },
       reset: (): void => behaviour.transform(limited(), zoomIdentity),
-      centreOn: ({ x, y }: Point): void =>
-        behaviour.translateTo(limited(), ...zoomTransform(element()).invert([x, y])),
+      bringIntoView(node: number): void {
+        const input = renderer.current?.input
+        const position = input?.positions[node]
+        if (!position) return
+        const [x, y] = zoomTransform(element()).apply(unzoomed(position, input))
+        if (!contains({ x: 0, y: 0, ...input.viewport.size }, { x, y })) centreOn(position, input)
+      },
     }
   }, [stage, renderer])
 
@@ -101,7 +108,7 @@ export function useZoom(
     if (!before || now.viewport.zoom === NO_ZOOM || !isResized(before.viewport, now.viewport)) return
     const { width, height } = before.viewport.size
     const middle = unproject(before.projection, { x: width / 2, y: height / 2 })
-    control.centreOn(project({ ...now.projection, confine: undefined }, middle))
+    control.centreOn(project({ ...now.projection, confine: undefined }, middle), now)
   })
   const visible = useVisible()
   const { graph } = useShell()
@@ -110,6 +117,11 @@ export function useZoom(
     return watchPart(graph, 'zoom', (zoom) => zoom && control.by(zoom.factor))
   }, [graph, visible, control])
   return { ...control, isZoomed }
+}
+
+/** Undoes the zoom with which a point was painted. The current zoom may have changed since that frame. */
+function unzoomed({ x, y }: Point, { viewport: { zoom } }: SceneInput): [number, number] {
+  return [(x - zoom.x) / zoom.k, (y - zoom.y) / zoom.k]
 }
 
 function isResized(before: Viewport, now: Viewport): boolean {
