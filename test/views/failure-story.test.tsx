@@ -45,7 +45,7 @@ test('the figure counts the detections until all have detected the crash', async
 test('a verdict that outlasts a restart is out of date, and no false positive', async () => {
   const run = open({ protocol: 'heartbeats' }, act('kill', 200), act('restart', 500))
   expect(await pageAt(run, 530)).toEqual({
-    caption: 'n3 is back, but 4 of 4 nodes have not heard that yet.',
+    caption: 'n3 is back, but 4 of 4 nodes do not know that.',
     figures: expect.stringContaining(NONE),
     status: 'Out of date n3 is back, but still listed as failed.',
     properties: ['Completeness holds so far', 'Accuracy holds so far'],
@@ -53,6 +53,12 @@ test('a verdict that outlasts a restart is out of date, and no false positive', 
   expect((await pageAt(run, 800)).figures).toContain(NONE)
   expect(run.events.some(({ wrongly }) => wrongly)).toBe(true)
   expect(describedEvents(run, run.events).some(({ wrongly }) => wrongly)).toBe(false)
+})
+
+test('the caption promises no news of a restarted node whose seed nodes are all down', async () => {
+  const kills = [0, 1, 2, 3].map((node) => act('kill', 100, node))
+  const run = open(OPENING, ...kills, act('restart', 600))
+  expect((await pageAt(run, 3000)).caption).toBe('n3 is back, but 1 of 1 node does not know that.')
 })
 
 test('a node restarts before it is detected', async () => {

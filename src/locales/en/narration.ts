@@ -80,7 +80,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       reunited: (ms: number): string =>
         `The sides are one cluster again, ${seconds(ms)} after the network healed.`,
       back: (node: number, behind: number, others: number): string =>
-        `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} ${plural(behind, 'has', 'have')} not heard that yet.`,
+        `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} ${plural(behind, 'does', 'do')} not know that.`,
       /** Names a node, and says so if its outage is no failure. */
       alone: (node: number): string => `${nodeName(node)} is the only running node.`,
       uncounted: (paused: readonly number[]): string =>

@@ -65,7 +65,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         `所有节点合计：${counts.map(([kind, count]) => `${kind} × ${number(count)}`).join('，')}，没有其他消息。`,
       calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
       reunited: (ms) => `网络恢复连通 ${seconds(ms)}后，各分区重新合为一个集群。`,
-      back: (node, behind, others) => `${nodeName(node)} 已恢复，但 ${share(behind, others)}尚未得知。`,
+      back: (node, behind, others) => `${nodeName(node)} 已恢复，但 ${share(behind, others)}并不知道。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
       uncounted: (paused) => `${named(paused, '个节点')}已暂停，未计入。`,
       noGoodbye: '此协议不发送离开通知。',

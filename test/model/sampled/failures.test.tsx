@@ -156,7 +156,7 @@ slowTest('the detection time is a bound, and stays after a restart', async () =>
   )
   expect(await pageAt(run, 410)).toEqual({
     figures,
-    caption: expect.stringMatching(/^n3 is back, but \d+ of 299 nodes have not heard that yet/),
+    caption: expect.stringMatching(/^n3 is back, but \d+ of 299 nodes do not know that/),
     status: 'n3 came back in round 40.',
   })
 })
