@@ -104,15 +104,16 @@ export function describeConditions(plan: SweepPlan, registry: Registry, messages
   // Two protocols open with different latencies, so a shared one would be stated as a change of only one of them.
   const sharesLatency =
     latencies.size === 1 && new Set(cells.map(({ scenario }) => scenario.protocol)).size > 1
-  if (sharesLatency || (latencies.size > 1 && [across.name, lines?.name].includes(CLUSTER)))
-    facts.push(messages.compare.latency([[...latencies].join(' / ')]))
+  const comparesProtocols = [across.name, lines?.name].some((name) => name === CLUSTER || name === 'protocol')
+  const statesLatency = sharesLatency || (latencies.size > 1 && comparesProtocols)
+  if (statesLatency) facts.push(messages.compare.latency([[...latencies].join(' / ')]))
   return [
     describeSweepCluster(plan, messages),
     ...facts,
     ...describeTimeouts(plan, messages),
     ...describeChanges(
       plan,
-      sharesLatency ? [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.name] : [],
+      statesLatency ? [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.name] : [],
       registry,
       messages,
     ),

@@ -68,6 +68,14 @@ test('the conditions state each protocol’s own timeout, at each size if it dep
   )
 })
 
+test('the conditions state both latencies if SWIM keeps its own on a protocol axis', () => {
+  const across = { name: 'protocol', values: ['timestamps', 'swim'] }
+  const plan = readPlan({ measure: 'noticing', scenario: { nodes: 5 }, across }, LOCAL_REGISTRY)
+  if (!plan.ok) throw new Error(plan.error.code)
+  const conditions = describeConditions(plan.value, LOCAL_REGISTRY, en).replace(/\s/g, ' ')
+  expect(conditions.match(/latency[^·]+/gi)).toEqual(['Latency: 75 ms–200 ms / 13 ms–25 ms '])
+})
+
 test('a value that stands alone has its unit', () => {
   expect(describeOutcome('rounds', 7.6, en)).toBe('7.6 (rounds)')
   expect(describeOutcome('ms', 1500, en)).toBe('1.50\u00a0s')
