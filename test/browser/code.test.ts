@@ -338,9 +338,11 @@ test('the view links to the exercises, and an invalid script gets a diagnostic, 
   // On a busy machine, keys that follow the focus at once can be lost.
   await expect(async () => {
     await page.getByRole('textbox', { name: 'Script editor' }).press('Control+Home')
+    // The edited first line may wrap, so start from its end.
+    await page.keyboard.press('End')
+    await page.keyboard.press('End')
     for (let line = 1; line < 9; line++) await page.keyboard.press('ArrowDown')
-    // The edited first line wraps in a wide typeface, and then takes two presses.
-    await expect(here).toHaveText(/^[89]$/, { timeout: 2000 })
+    await expect(here).toHaveText('9', { timeout: 2000 })
   }).toPass()
   await showPractice(page)
   await page.getByRole('link', { name: /^Fanout has no effect/ }).click()

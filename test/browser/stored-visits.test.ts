@@ -29,6 +29,7 @@ for (const [name, shown, wayBack] of [
   }) => {
     await reloadInto(page, STORED[name])
     await expect(page.locator('button', { hasText: shown })).toBeVisible()
+    if (name === 'task') await expect(page.getByText(/^Out of date: the script/)).toBeVisible()
     if (name === 'lab') await expect.poll(() => call(page, 'digest')).toBe(STORED.lab.shownDigest)
     await expect.poll(() => page.evaluate(() => sessionStorage['gossip-playground-left'])).toContain('visits')
     await page.reload()
