@@ -4,7 +4,6 @@ import '../setup/check-node-version.mjs'
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { chromium } from '@playwright/test'
-import { LESSONS } from '../../src/lessons/registry.ts'
 import { buildIfNeeded } from '../build/build-page.mjs'
 import { giveUp, inProject } from '../project.mjs'
 import { QUIET_ARGS } from '../testing/browser-args.mjs'
@@ -14,7 +13,7 @@ import { recordAnimation } from './pictures/animation.mjs'
 import { SHEET_FOLDER, takeSheets } from './pictures/contact-sheets.mjs'
 import { NAMES, PICTURES, pathOf } from './pictures/list.mjs'
 import { takeScreenshot } from './pictures/screenshot.mjs'
-import { THUMBNAILS } from './pictures/thumbnail.mjs'
+import { LESSONS, THUMBNAILS } from './pictures/thumbnail.mjs'
 
 const { values: sheetOptions, positionals } = readArguments()
 const SHEETS = new Map(LESSONS.map((lesson) => [`sheet-${lesson.name}`, lesson]))

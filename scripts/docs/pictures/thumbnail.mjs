@@ -1,7 +1,5 @@
 // Takes the small pictures of the Lessons and Experiments pages. They are shapes in the theme's colours.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { QUESTIONS } from '../../../src/app/experiments/questions.ts'
-import { LESSONS } from '../../../src/lessons/registry.ts'
 import { inProject } from '../../project.mjs'
 import { linkTo, waitForRest } from './screenshot.mjs'
 import { MOMENTS } from './thumbnail-list.mjs'
@@ -27,6 +25,10 @@ const DEFAULTS = {
 
 const LESSON_FILE = 'src/app/thumbnails/lesson-thumbnails.json'
 const EXPERIMENT_FILE = 'src/app/thumbnails/experiment-thumbnails.json'
+
+// An old Node would fail on a static import of TypeScript before it reached the version check.
+const { QUESTIONS } = await import('../../../src/app/experiments/questions.ts')
+export const { LESSONS } = await import('../../../src/lessons/registry.ts')
 
 /**
  * By name, the function that takes and saves a thumbnail, and returns its size in bytes.
