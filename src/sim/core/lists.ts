@@ -30,7 +30,7 @@ export function indexFrom(items: readonly { readonly timeMs: number }[], fromMs:
   return low
 }
 
-/** `Map.groupBy`, which the oldest browsers that run the page lack. */
+/** Like `Map.groupBy`, which is missing in the oldest browsers that the page supports. */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {
