@@ -1,12 +1,14 @@
+import { once } from 'node:events'
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import sirv from 'sirv'
 import { serve } from '../../scripts/testing/serve-page.mjs'
 import { openExperimentForm, showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, openPage, type Page, test, unwatched } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -132,6 +134,97 @@ test('a visit that already runs the new version is not offered it', async ({ pag
   await expect(page.getByRole('button', { name: 'Load new version' })).toHaveCount(0)
   await server.close()
   await rm(folder, { recursive: true })
+})
+
+/** Serves a copy of the page as a release that `release` can replace. Each release has one asset of its own. */
+async function serveReleases() {
+  const folder = await mkdtemp(join(tmpdir(), 'gossip-'))
+  await cp(fileURLToPath(new URL('../../dist', import.meta.url)), folder, { recursive: true })
+  const worker = await readFile(join(folder, 'sw.js'), 'utf8')
+  let current = ''
+  const files = sirv(folder, { dev: true })
+  const server = createServer((request, response) => {
+    if (request.url === `/assets/${current}.svg`)
+      response.writeHead(200, { 'Content-Type': 'image/svg+xml' }).end(SVG)
+    // Longer than the service worker waits for the page itself.
+    else if (request.url === '/course/slow.html')
+      setTimeout(() => response.writeHead(200, { 'Content-Type': 'text/html' }).end(SLOW_PAGE), 5000)
+    else files(request, response)
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return {
+    url: `http://127.0.0.1:${server.address().port}/`,
+    async release(version, { isComplete = true } = {}) {
+      current = isComplete ? version : ''
+      const text = worker
+        .replace(/FILES = .*/, `FILES = ["./", "assets/${version}.svg"]`)
+        .replace(/VERSION = ".*"/, `VERSION = "${version}"`)
+      await writeFile(join(folder, 'sw.js'), text)
+    },
+    async [Symbol.asyncDispose]() {
+      server.close().closeAllConnections()
+      await rm(folder, { recursive: true })
+    },
+  }
+}
+
+const SVG = '<svg xmlns="http://www.w3.org/2000/svg" width="1" height="1"/>'
+const SLOW_PAGE = '<link rel="icon" href="data:,"><h1>Week 3</h1>'
+
+/** Checks for an update, and returns the state in which its worker ends. */
+const update = (page: Page) =>
+  page.evaluate(async () => {
+    const { installing, waiting } = await (await navigator.serviceWorker.ready).update()
+    const worker = installing ?? waiting
+    while (worker.state !== 'activated' && worker.state !== 'redundant')
+      await new Promise((done) => worker.addEventListener('statechange', done, { once: true }))
+    return worker.state
+  })
+
+const cachedVersions = (page: Page) =>
+  page.evaluate(async () => (await caches.keys()).map((name) => name.split(' ').at(-1)))
+
+const canLoad = (page: Page, src: string) =>
+  page.evaluate(
+    (address) =>
+      Object.assign(new Image(), { src: address })
+        .decode()
+        .then(
+          () => true,
+          () => false,
+        ),
+    src,
+  )
+
+test('a slow page below the playground’s folder is left to the browser', async ({ page }) => {
+  await using site = await serveReleases()
+  await site.release('first')
+  await openPage(page, site.url)
+  await kept(page)
+  const response = await page.goto(`${site.url}course/slow.html`)
+  await expect(page.getByRole('heading')).toHaveText('Week 3')
+  expect(response.fromServiceWorker()).toBe(false)
+})
+
+unwatched('an open tab keeps its files through failed and later updates', async ({ page }) => {
+  await using site = await serveReleases()
+  await site.release('first')
+  await openPage(page, site.url)
+  await kept(page)
+  await page.evaluate(() => caches.open('another-app'))
+  await site.release('broken', { isComplete: false })
+  expect(await update(page)).toBe('redundant')
+  for (const version of ['second', 'third']) {
+    await site.release(version)
+    expect(await update(page)).toBe('activated')
+    expect(await cachedVersions(page)).toContain('first')
+  }
+  expect(await canLoad(page, 'assets/first.svg')).toBe(true)
+  expect(await cachedVersions(page)).toEqual(['first', 'another-app', 'second', 'third'])
+
+  await page.goto('about:blank')
+  await openPage(page, site.url)
+  await expect.poll(() => cachedVersions(page)).toEqual(['another-app', 'third'])
 })
 
 test('the page can be installed as an app', async ({ page }) => {
