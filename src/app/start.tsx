@@ -31,6 +31,7 @@ import { surviveTranslation } from './browser/translation.ts'
 import { openLinkedRuns, syncUrl } from './browser/url-sync.ts'
 import { createPage } from './create-page.ts'
 import { listenToHost } from './embed/host.ts'
+import { isRevisitedEntry, storedTextGuardOf } from './embed/stored-text.ts'
 import type { Page } from './page.ts'
 import { openPageLanguage } from './page-language.ts'
 import { PageProvider } from './page-provider.tsx'
@@ -52,6 +53,8 @@ export interface Runtime extends Required<Pick<RunOptions, 'registry' | 'startEn
  * page.
  */
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
+  // This must be read before the router writes the history entry.
+  const isRevisit = isRevisitedEntry()
   repairPageUrl()
   const { theme, viewState, budgetBytes, workers, isEmbedded } = readUrlOptions(location.search)
   const route = createRouter(window)
@@ -76,6 +79,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const language = await openPageLanguage(preferences, run.viewState)
   const page = createPage({ run, route, preferences, language })
   if (isOpening) page.opening.offer()
+  if (isRevisit) storedTextGuardOf(page).noteStoredRun()
   page.layout.set({ linksToFullPage, isLessonFrame: isEmbedded && route.get().lesson !== null })
   // A visitor who follows a link came for that run and gets no guide.
   page.guide.set(snapshot?.guide ?? { isOpen: !isRunFragment(fragment) })

@@ -1,6 +1,6 @@
 /**
  * The embedding protocol. The host posts `PING` until it receives `PONG` with a port. Over that port it calls
- * the methods of `window.playground` and receives events. Only the parent window and the opener are accepted.
+ * the methods of `window.playground` and receives events. A host is the parent window, or an opener of the same origin.
  */
 
 import { peek } from '../../session/session.ts'
@@ -9,6 +9,7 @@ import type { Playground } from '../api/api.ts'
 import { playgroundStateOf } from '../api/state.ts'
 import type { Page } from '../page.ts'
 import { embedHeightFor, requestEmbedHeight } from './height.ts'
+import { storedTextGuardOf } from './stored-text.ts'
 import { watchRun } from './watch-run.ts'
 
 /** Each `PING` gets a new port. All of them answer calls, but only this many receive events. */
@@ -19,6 +20,7 @@ const RETRY_WINDOW_MS = 2000
 /** Starts listening for a host page. */
 export function listenToHost(page: Page, api: Playground): void {
   const run = peek(page.run)
+  const guard = storedTextGuardOf(page)
   const listeners: MessagePort[] = []
   // A busy page answers a whole backlog of retries at once, and a host keeps the first or the last of those
   // ports. The ones in between are spare.
@@ -41,21 +43,26 @@ export function listenToHost(page: Page, api: Playground): void {
   returnKeysOnEscape()
   watchPart(page.course, 'completed', (completed) => emit({ event: 'lesson', lesson: completed?.name }))
 
-  const handleRequest = async (port: MessagePort, raw: unknown): Promise<void> => {
+  const handleRequest = async (port: MessagePort, raw: unknown, isOwnOrigin: boolean): Promise<void> => {
     const request = readHostRequest(raw)
     if (request === null) return
     const { id, command, args } = request
     try {
       if (!Object.hasOwn(api, command)) throw new Error(page.language.get().t.embed.noCommand(command))
-      const call = api[command as keyof Playground] as (...all: readonly unknown[]) => Promise<unknown>
-      port.postMessage({ id, answer: await call(...args) })
+      const name = command as keyof Playground
+      const call = (): Promise<unknown> => Reflect.apply(api[name], undefined, args)
+      port.postMessage({ id, answer: await (isOwnOrigin ? call() : guard.call(name, call)) })
     } catch (error) {
       port.postMessage({ id, error: error instanceof Error ? error.message : String(error) })
     }
   }
 
-  addEventListener('message', ({ source, data, timeStamp }) => {
-    const isHost = source !== null && source !== window && (source === parent || source === opener)
+  addEventListener('message', ({ source, origin, data, timeStamp }) => {
+    // Local files and sandboxed frames all report the origin 'null', without sharing one.
+    const isOwnOrigin = origin === window.origin && origin !== 'null'
+    // A window that another site has opened looks like any other, so its user cannot know that the site is watching.
+    const isHost =
+      source !== null && source !== window && (source === parent || (source === opener && isOwnOrigin))
     if (!isHost || data !== 'PING') return
     // A host may only listen, and never make a call.
     const claimed = page.opening.claimForProgram()
@@ -76,11 +83,11 @@ export function listenToHost(page: Page, api: Playground): void {
       if (unusedRetry === port1) unusedRetry = null
       spare.delete(port1)
       subscribe(port1)
-      void handleRequest(port1, event.data)
+      void handleRequest(port1, event.data, isOwnOrigin)
     }
     const host = source as Window
-    // Any origin, because the host may be a local file.
-    host.postMessage('PONG', { targetOrigin: '*', transfer: [port2] })
+    // The host may have gone to another site since its PING. A local file has no origin that could be named.
+    host.postMessage('PONG', { targetOrigin: isOwnOrigin ? origin : '*', transfer: [port2] })
     port1.postMessage({ event: 'height', height: embedHeightFor(innerWidth) })
   })
 }

@@ -133,6 +133,8 @@ export const enEmbedding = {
     line: 'Embed code',
     copy: 'Copy the code',
     fullPage: 'Open the full page, with lessons',
+    storedText:
+      'This run holds text that is stored in the reader’s browser. Call again after the reader has clicked or typed in the playground.',
     noCommand: (name: string) =>
       `There is no command called “${name}”. Those on window.playground are listed in docs/scripting.md.`,
   },

@@ -127,6 +127,7 @@ export const zhEmbedding: typeof enEmbedding = {
     line: '嵌入代码',
     copy: '复制代码',
     fullPage: '打开完整页面（含课程）',
+    storedText: '当前运行包含保存在读者浏览器中的文字。请等读者在页面中点击或输入后再调用。',
     noCommand: (name) => `没有名为“${name}”的命令。window.playground 上的命令见 docs/scripting.md。`,
   },
 }

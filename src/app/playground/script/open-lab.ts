@@ -2,9 +2,11 @@
 
 import { useEffect } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { readOwnCode } from '../../../session/storage/drafts.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { savedOrStarterScript, savedSettingsFor } from '../../../views/code/editor/custom-script.ts'
+import { storedTextGuardOf } from '../../embed/stored-text.ts'
 import type { Page } from '../../page.ts'
 import { usePage } from '../../page.ts'
 import { LAB, showsOwnRun, waitForLessonToClose } from '../../route.ts'
@@ -39,6 +41,7 @@ async function openLab(page: Page): Promise<boolean> {
   const { run } = page
   await waitForLessonToClose()
   if (run.simulation?.protocol.name !== CUSTOM_PROTOCOL) {
+    if (readOwnCode() !== null) storedTextGuardOf(page).noteStoredRun()
     const code = savedOrStarterScript()
     const scenario = { protocol: CUSTOM_PROTOCOL, nodes: NODES, code, params: savedSettingsFor(code) }
     if (!(await run.load(scenario, { isUndoable: true, viewState: { twin: null } })).ok) return false
