@@ -116,6 +116,8 @@ function describePlot(
       return [t.story.takenBack(node, member, plot.times)]
     case 'set-back':
       return [t.story.setBack(node, member)]
+    case 'old-value':
+      return [t.story.oldValue(node, member, plot.oldValue, plot.newValue)]
     case 'timed-out': {
       const drop = t.story.timedOut(node, member, timeOf(plot.silentTicks), plot.repeats)
       if (plot.missesUpdate) return [drop, t.story.missesUpdate]

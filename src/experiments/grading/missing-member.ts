@@ -25,6 +25,7 @@ import {
   repeatsValue,
   staysSplit,
 } from './moments.ts'
+import { type OldValuePlot, oldValueTest, tellOldValue } from './old-value.ts'
 import { isListed, SETTLED_SECONDS } from './settled.ts'
 import { TICKS_PER_SECOND } from './test-run.ts'
 
@@ -37,6 +38,7 @@ export interface Traffic {
 }
 
 export type MissingPlot =
+  | OldValuePlot
   | { readonly kind: 'set-back' }
   /** For how long the entry had not changed, and how many messages repeated its value meanwhile. */
   | {
@@ -102,12 +104,15 @@ export function tellMissing(wrong: Case): ToldMissing {
   const dropped = drop && momentOf('dropped', drop)
   const faults = [lastFault(wrong, 'restarted'), lastFault(wrong, 'node-restarted'), ...partitionOf(wrong)]
   const held = drop?.before.value ?? ABSENT
+  const isOld = oldValueTest(wrong)
+  const isNews = ({ from, offered, position }: LoggedCall): boolean =>
+    from === entry.member || ((offered ?? ABSENT) > held && !isOld(offered, position))
   const newsAfter = (position: number): LoggedCall[] =>
-    calls.filter(
-      (call) => call.position > position && (call.from === entry.member || (call.offered ?? ABSENT) > held),
-    )
+    calls.filter((call) => call.position > position && isNews(call))
   // While the member was down or cut off, what the others still said of it was no reason to list it.
   const start = Math.max(0, ...[dropped, ...faults].map((moment) => moment?.position ?? 0))
+  const beaten = tellOldValue(wrong)
+  if (beaten) return { ...beaten, start }
   const news = newsAfter(start)
   if (news.length > 0) return { ...ignored(wrong, news, [dropped, ...faults]), start }
   if (drop && entry.tick - drop.tick <= RECENT_TICKS) return recentlyDropped(wrong, drop)

@@ -30,6 +30,8 @@ export const enStory = ({ number, plural, list }: Format) => {
         : `${node} dropped ${member} and took it back ${times(count)}.`,
     setBack: (node: string, member: string): string =>
       `A message lowered ${node}’s value for ${member}, and ${node} then dropped ${member}.`,
+    oldValue: (node: string, member: string, old: number, restarted: number): string =>
+      `In ${node}’s list, ${member}’s old value from before the crash, ${old}, beats the ${restarted} that it sent after its restart.`,
     timedOut: (node: string, member: string, silence: string, repeats: number): string =>
       `${node} dropped ${member} when the entry had not changed for ${silence}.${repeats === 0 ? '' : ` Meanwhile, ${messages(repeats)} repeated its value.`}`,
     ignored: (node: string, member: string, count: number): string =>

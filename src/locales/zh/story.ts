@@ -14,6 +14,8 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
       ? `${node} 移除了 ${member}，随后又把它加了回来。`
       : `${node} 先后 ${number(count)} 次移除 ${member}，每次又都把它加了回来。`,
   setBack: (node, member) => `一条消息使 ${node} 为 ${member} 记录的值变小，随后 ${node} 移除了 ${member}。`,
+  oldValue: (node, member, old, restarted) =>
+    `在 ${node} 的列表中，${member} 宕机前的旧值 ${old} 压过了它重启后发出的 ${restarted}。`,
   timedOut: (node, member, silence, repeats) =>
     `条目 ${silence}没有变化，随后 ${node} 移除了 ${member}。${repeats === 0 ? '' : `其间有 ${number(repeats)} 条消息带来的仍是同一个值。`}`,
   ignored: (node, member, count) =>

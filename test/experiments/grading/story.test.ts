@@ -124,6 +124,23 @@ test.each(someOf(STORIES, 3))('%s fails %s with its story', (name, labTest, expe
   expectTrueToTrace(failure)
 })
 
+test('a counter from before a crash is no news: it beats the restarted one', () => {
+  const failure = failureOf(submission('stories/old-counter'), 'restart')
+  expect(told(failure)).toMatch(
+    /^old-value: .* n4’s old value from before the crash, 160, beats the 90 .* turns 90 into 160\. Line 30: 160 > 90 is true\.$/,
+  )
+  expectTrueToTrace(failure)
+})
+
+slowTest('an old counter that is never forgotten keeps the restarted one out', () => {
+  const text = submission('stories/old-counter').replace('row.failed && age > 1500', 'false')
+  const failure = failureOf(text, 'restart')
+  expect(told(failure)).toMatch(
+    /^old-value: .* 160, beats the \d+ .* entry stays 160\. Line 30: .*\d+ > 160 is false\.$/,
+  )
+  expectTrueToTrace(failure)
+})
+
 slowTest('a message that the partition stopped does not count as contact', () => {
   const failure = failureOf(script({ timeout: 2000, callsSeeds: 'Date.now() < 45000' }), 'partition')
   expect(told(failure)).toMatch(/^never-told: .* n1 .* reached n0 and n2\. n3 .* reached n4 and n5\. /)
