@@ -11,7 +11,7 @@ import type { GradedFile } from './class/gradebook.ts'
 import type { Student, StudentFile } from './class/students.ts'
 import type { Context } from './context.ts'
 import { type Limit, rowOf, untestedRow } from './grade-report.ts'
-import { loadSubmission } from './submission.ts'
+import { loadSubmission, UnreadWork } from './submission.ts'
 
 export interface GradingOptions {
   readonly task?: string
@@ -68,8 +68,15 @@ export async function gradeFiles(
     try {
       scenario = loadSubmission(submission, task !== undefined)
     } catch (error) {
+      const { message } = error as Error
+      if (error instanceof UnreadWork)
+        return {
+          text: undefined,
+          limit: 'no readable script',
+          row: untestedRow(path, `Not graded. ${message}`),
+        }
       const text = submission.text && withUnixLineEndings(submission.text)
-      return { text, limit: null, row: untestedRow(path, (error as Error).message) }
+      return { text, limit: null, row: untestedRow(path, message) }
     }
     const key = JSON.stringify(scenario)
     const pending = results.get(key) ?? runTests(scenario)

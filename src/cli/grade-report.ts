@@ -1,22 +1,17 @@
-/** What the `grade` command reports about each script: its row, and the runs that show its failures. */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+/** What the `grade` command reports about each script: its row in the table, and its notes. */
 import type { FailingCase } from '../experiments/grading/failing-case.ts'
 import type { Figures, Grade } from '../experiments/grading/grade.ts'
 import { describeFailingCase } from '../formats/describe-grade.ts'
 import { describeStory, type StoryText } from '../formats/describe-story.ts'
 import { failureViewAt } from '../formats/failure-view.ts'
 import type { Messages } from '../locales/index.ts'
-import { rootBranch } from '../session/branches.ts'
-import { type FailedTest, serializeRunFile } from '../session/share/file.ts'
-import { readFragment, writeFragment } from '../session/share/link.ts'
+import { writeFragment } from '../session/share/link.ts'
 import { showControls } from '../sim/core/input/control-characters.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { unchangedTemplate } from '../sim/script/templates.ts'
 import { findWarnings } from '../sim/script/warnings.ts'
-import { CliError, reasonOf, unwrap } from './errors.ts'
 import { alignColumns } from './output.ts'
 import { OBSTACLES, type Obstacle } from './submission.ts'
 
@@ -105,32 +100,6 @@ function linkTo(failure: FailingCase): string {
   return writeFragment({ scenario, tick: position, viewState, digest: null }, LOCAL_REGISTRY)
 }
 
-/** Even with four bytes a character, a name stays within the 255 bytes that file systems allow. */
-const MAX_NAME_LENGTH = 55
-
-/** Saves each failure as a file that the page opens. Its name begins with the number of its row, which makes it unique. */
-export function saveFailures(rows: readonly Row[], folder: string, task?: string): void {
-  try {
-    mkdirSync(folder, { recursive: true })
-    for (const [index, { file, tests }] of rows.entries()) {
-      const words = file.replace(/assignsubmission_[a-z]+|\.\w+$/g, '').match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
-      const stem = [...words.join('-')].slice(-MAX_NAME_LENGTH).join('')
-      for (const { name, link } of tests)
-        if (link)
-          writeFileSync(join(folder, `${index + 1}-${stem}.${name}.json`), runFileOf(link, { name, task }))
-    }
-  } catch (error) {
-    throw new CliError(`Cannot write to ${folder}: ${reasonOf(error)}.`)
-  }
-}
-
-function runFileOf(link: string, failedTest: FailedTest): string {
-  const shared = unwrap(readFragment(link, LOCAL_REGISTRY))
-  return unwrap(
-    serializeRunFile({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0, failedTest }),
-  )
-}
-
 export function passedCount({ tests }: Row): number {
   return tests.filter(({ status }) => status === 'passed').length
 }
@@ -176,6 +145,8 @@ function remedyFor(limit: Limit, timeout: number): string {
   if (limit === 'unreadable file')
     return 'Check that the files exist, that you may read them, and that scripts are text in UTF-8.'
   if (limit === 'unclear online text') return 'Save the code as a .js file of the same name, and grade again.'
+  if (limit === 'no readable script')
+    return 'Mark that work yourself, or save the script in it as a .js file beside it, and grade again.'
   if (limit === 'unopened archive') return 'Replace each archive with the files in it, and grade again.'
   return 'To give each script more memory, lower --jobs.'
 }

@@ -6,7 +6,7 @@ import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../formats/
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
 import { inflate } from '../session/share/deflate.ts'
 import { readFragment } from '../session/share/link.ts'
-import type { Result } from '../sim/core/result.ts'
+import type { InputError, Result } from '../sim/core/result.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import {
   CUSTOM_PROTOCOL,
@@ -21,10 +21,23 @@ import { CliError, unwrap } from './errors.ts'
 
 /** A report may quote the code. */
 const REPORT_NAME = /\.(md|tex|rtf|html?)$/i
+/** The start of a web page, a PDF file, rich text or an address, whatever the file is called. */
+const OTHER_FORMAT = /^\s*(<|%PDF|\{\\rtf|https?:|git@)/
 
 /** What kept us from seeing whether a file has a script. */
-export const OBSTACLES = ['unreadable file', 'unopened archive', 'unclear online text'] as const
+export const OBSTACLES = [
+  'unreadable file',
+  'unopened archive',
+  'unclear online text',
+  'no readable script',
+] as const
 export type Obstacle = (typeof OBSTACLES)[number]
+
+/** The file may hold work in a form that the tests cannot read, so it is no evidence for a 0. */
+export class UnreadWork extends CliError {}
+
+/** Any attempt at a protocol has one of these names, unlike a helper file. */
+export const PROTOCOL_NAMES = /memberList|onRound|onMessage/
 
 /** A file's text, or why it has none. */
 export type Submission = {
@@ -32,6 +45,8 @@ export type Submission = {
   readonly obstacle?: Obstacle
   /** Whether the text is a script that was taken from a platform's online text. */
   readonly isPasted?: boolean
+  /** Whether it is known to hold nothing: a blank script, or a folder without files. */
+  readonly isEmpty?: boolean
 } & (
   | { readonly text: string; readonly problem?: undefined }
   | { readonly text?: undefined; readonly problem: string }
@@ -58,7 +73,12 @@ export function submissionOf(path: string, bytes: Result<Uint8Array>): Submissio
     // A picture or a PDF is not meant to be text.
     return { path, problem, obstacle: hasScriptName(path) ? 'unreadable file' : undefined }
   }
-  return decoded.value.trim() === '' ? { path, problem: 'The file is empty.' } : { path, text: decoded.value }
+  if (decoded.value.trim() !== '') return { path, text: decoded.value }
+  return { path, problem: 'The file is empty.', isEmpty: isGivenAsScript(path) }
+}
+
+function isGivenAsScript(path: string): boolean {
+  return path === '-' || hasScriptName(path)
 }
 
 /** Whether it is an archive, but not a zip file. */
@@ -66,17 +86,15 @@ export function isOtherArchive(name: string): boolean {
   return /\.(rar|7z|tar|t?gz|t?bz2|t?xz|zst|zipx)$/i.test(name)
 }
 
-/** @throws a `CliError` if the file cannot be tested. */
-export function loadSubmission({ path, text, problem }: Submission, isTask: boolean): Scenario {
-  if (text === undefined) throw new CliError(problem)
+/** @throws a `CliError` if the file cannot be tested, which is an `UnreadWork` unless the script is at fault. */
+export function loadSubmission({ path, text, problem, isEmpty }: Submission, isTask: boolean): Scenario {
+  if (text === undefined) throw isEmpty ? new CliError(problem) : new UnreadWork(problem)
   const protocol = isTask ? TASK_PROTOCOL : CUSTOM_PROTOCOL
   const scenario = scenarioIn(text, path, protocol)
   if (!scenario.code) throw new CliError('The scenario has no script.')
-  const compileError = compileErrorOf(scenario)
-  if (compileError) throw new CliError(compileError)
   if (scenario.protocol !== protocol) {
     const hint = scenario.protocol === TASK_PROTOCOL ? ' If it solves a task, name that with --task.' : ''
-    throw new CliError(`The scenario's protocol must be "${protocol}", not "${scenario.protocol}".${hint}`)
+    throw new UnreadWork(`The scenario's protocol must be "${protocol}", not "${scenario.protocol}".${hint}`)
   }
   return scenario
 }
@@ -97,11 +115,32 @@ function holdsLink(text: string, path: string): boolean {
 
 function scenarioIn(text: string, path: string, protocol: string): Scenario {
   if (/\.jsonc?$/i.test(path) || /^\s*\{\s*"/.test(text))
-    return unwrap(readScenarioFile(text, LOCAL_REGISTRY)).scenario
-  if (holdsLink(text, path)) return unwrap(readFragment(text, LOCAL_REGISTRY, inflate)).scenario
-  if (/^\s*(<|%PDF|https?:)/.test(text))
-    throw new CliError('The file is not a script, and has no link to a run.')
-  return scenarioWith(withUnixLineEndings(text), protocol)
+    return scenarioOf(readScenarioFile(text, LOCAL_REGISTRY))
+  if (holdsLink(text, path)) return scenarioOf(readFragment(text, LOCAL_REGISTRY, inflate))
+  const isScript = isGivenAsScript(path)
+  if (OTHER_FORMAT.test(text) || !(isScript || PROTOCOL_NAMES.test(text)))
+    throw new UnreadWork('The file is not a script, and has no link to a run.')
+  try {
+    return compiled(scenarioWith(withUnixLineEndings(text), protocol))
+  } catch (error) {
+    // Under another name, a faulty script cannot be told from a letter, or from another language.
+    throw isScript ? error : new UnreadWork((error as Error).message)
+  }
+}
+
+function compiled(scenario: Scenario): Scenario {
+  const compileError = compileErrorOf(scenario)
+  if (compileError) throw new CliError(compileError)
+  return scenario
+}
+
+function scenarioOf(read: Result<{ scenario: Scenario; warnings?: readonly InputError[] }>): Scenario {
+  if (!read.ok) throw new UnreadWork(describeError(read.error))
+  const { scenario, warnings = [] } = read.value
+  // An edited run may hold two scripts, and nothing says which one the student meant.
+  const twoScripts = warnings.find(({ code }) => code === 'other-branch')
+  if (twoScripts) throw new UnreadWork(describeError(twoScripts))
+  return compiled(scenario)
 }
 
 function scenarioWith(text: string, protocol: string): Scenario {

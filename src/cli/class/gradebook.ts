@@ -10,6 +10,7 @@ import {
   untestedRow,
 } from '../grade-report.ts'
 import { pathKey } from '../paths.ts'
+import { PROTOCOL_NAMES, type Submission } from '../submission.ts'
 import type { Student, StudentFile } from './students.ts'
 
 export interface GradedFile {
@@ -58,13 +59,25 @@ export function marksOf(files: readonly GradedFile[]): Mark[] {
   return [...filesByStudent(files)].map(([student, own]) => {
     const row = rows[files.indexOf(fileThatCounts(own))] as StudentRow
     const mark = { student, row, fileCount: own.length }
-    // Beside a script that earns a mark, online text that does not compile is a report about it.
-    const hasOwnMark = passedCount(row) > 0 && !row.unchanged
-    const unread = student.unread.find(({ obstacle }) => obstacle !== 'unclear online text' || !hasOwnMark)
-    if ((row.passed && !row.unchanged) || !unread?.obstacle) return mark
+    const unread = unreadFilesOf(student).find(({ obstacle }) => obstacle && !settlesMark(row, obstacle))
+    if (!unread?.obstacle || row.limit) return mark
     const ungraded = untestedRow(unread.path, `Not graded. ${unread.problem}`)
     return { ...mark, row: { ...row, ...ungraded, identicalTo: [], limit: unread.obstacle } }
   })
+}
+
+function unreadFilesOf({ unread, otherWork }: Student): readonly Submission[] {
+  if (otherWork === undefined) return unread
+  const problem = 'No script of their own passes a test, and their work may be in this file.'
+  return [...unread, { path: otherWork, problem, obstacle: 'no readable script' }]
+}
+
+/** Whether a row gives its student's mark, although `limit` kept another of their files from being graded. */
+function settlesMark(row: Row, limit: Limit): boolean {
+  if (row.unchanged) return false
+  // Beside a script that earns a mark, a document or a text is a report about it.
+  const mayBeReport = limit === 'no readable script' || limit === 'unclear online text'
+  return mayBeReport ? passedCount(row) > 0 : row.passed
 }
 
 /** Returns a row for each script, and for each unopened file that leaves its student without a mark. */
@@ -93,16 +106,16 @@ function filesByStudent(files: readonly GradedFile[]): Map<Student, GradedFile[]
   return groups
 }
 
-/** The best file counts. But unless it passed every test, a file that was not graded might have been better. */
+/** The best file counts. But a file that was not graded might have been better. */
 function fileThatCounts(files: readonly GradedFile[]): GradedFile {
   const best = files.reduce((best, file) => (isBetter(file, best) ? file : best))
-  return best.row.passed ? best : (files.find(({ limit }) => limit) ?? best)
+  return files.find(({ limit }) => limit && !settlesMark(best.row, limit)) ?? best
 }
 
 /** A template or a helper file beside the student's own protocol must not take its place. */
 function isBetter(a: GradedFile, b: GradedFile): boolean {
   const isOwnWork = ({ row, text = '' }: GradedFile): boolean =>
-    row.unchanged === null && /memberList|onRound|onMessage/.test(text)
+    row.unchanged === null && PROTOCOL_NAMES.test(text)
   if (isOwnWork(a) !== isOwnWork(b)) return isOwnWork(a)
   if (passedCount(a.row) !== passedCount(b.row)) return passedCount(a.row) > passedCount(b.row)
   if (a.submission.isLate !== b.submission.isLate) return b.submission.isLate

@@ -27,6 +27,8 @@ const MAX_UNPACKED_SCRIPTS = 50
 const CONFIG_SCRIPT = /\.config\.[cm]?js$/i
 /** Usually a test of the script, but some students give the script itself such a name. */
 const TEST_SCRIPT = /\.(test|spec)\.[cm]?js$/i
+/** What a repository has before the student begins. */
+const PROJECT_FILE = /^((readme|licen[cs]e)(\.(md|txt))?|package\.json)$/i
 const MAX_LISTED_NAMES = 3
 
 /** Is told about each file that gets no row. */
@@ -46,8 +48,8 @@ interface Findings {
   /** The archives and other files that could not be read. */
   readonly problems: Submission[]
   readonly others: FileNode[]
-  /** The paths of those others that have code in them. */
-  readonly quotations: string[]
+  /** The paths of those others that may hold the student's work. */
+  readonly documents: string[]
   /** Whatever has an obstacle, whether or not it gets a row. */
   readonly unread: Submission[]
 }
@@ -63,7 +65,7 @@ interface Usage {
 export function submissionsIn(
   nodes: readonly TreeNode[],
   onSkip: OnSkip = () => {},
-): { readonly rows: FoundSubmission[]; readonly unread: Submission[]; readonly skippedCode?: string } {
+): { readonly rows: FoundSubmission[]; readonly unread: Submission[]; readonly otherWork?: string } {
   const found = noFindings()
   const files = nodes.flatMap(filesIn)
   for (const file of files) if (!isZip(file)) addFile(file, found)
@@ -83,7 +85,7 @@ export function submissionsIn(
   return {
     rows: rows.map((row) => ({ ...row, isSpare: isSpare(row) })),
     unread,
-    skippedCode: tests[0]?.path ?? found.quotations[0],
+    otherWork: scripts.length > 0 ? (tests[0]?.path ?? found.documents[0]) : undefined,
   }
 }
 
@@ -118,7 +120,7 @@ function totalSize(files: readonly FileNode[]): number {
 }
 
 function noFindings(): Findings {
-  return { scripts: [], problems: [], others: [], quotations: [], unread: [] }
+  return { scripts: [], problems: [], others: [], documents: [], unread: [] }
 }
 
 function readSubmission({ path, size, read }: FileNode): Submission {
@@ -142,8 +144,14 @@ function addFile(file: FileNode, found: Findings): boolean {
   if (isFound) found.scripts.push(submission)
   else if (submission.obstacle) found.problems.push(submission)
   else found.others.push(file)
-  if (!isFound && QUOTED_CODE.test(submission.text ?? '')) found.quotations.push(file.path)
+  if (!isFound && mayHoldWork(file, submission)) found.documents.push(file.path)
   return isFound
+}
+
+/** Any file may, unless a tool or a platform wrote it, and the student added neither code nor a link. */
+function mayHoldWork({ name }: FileNode, { text = '' }: Submission): boolean {
+  const isGiven = [PROJECT_FILE, CONFIG_SCRIPT, BLACKBOARD_RECEIPT].some((pattern) => pattern.test(name))
+  return !isGiven || QUOTED_CODE.test(text) || /https?:\/\//.test(text)
 }
 
 /** A zip file that is past a limit counts for nothing, so that the result does not depend on the order of its files. */
@@ -163,7 +171,7 @@ function addZip(zip: FileNode, found: Findings, usage: Usage): void {
   found.scripts.push(...inside.scripts.filter(isNew))
   found.problems.push(...inside.problems)
   found.others.push(...inside.others)
-  found.quotations.push(...inside.quotations)
+  found.documents.push(...inside.documents)
   found.unread.push(...inside.unread)
 }
 
@@ -197,6 +205,7 @@ function noScript(nodes: readonly TreeNode[], files: readonly FileNode[]): Found
     return {
       path: nodes[0]?.path ?? '',
       problem: 'No script was handed in: there are no files.',
+      isEmpty: true,
       isMissing: true,
     }
   const names = files.slice(0, MAX_LISTED_NAMES).map(({ name }) => name)

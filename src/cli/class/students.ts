@@ -33,8 +33,8 @@ export interface Student extends Omit<Owner, 'key' | 'isLate'> {
   readonly submissions: readonly StudentFile[]
   /** The files that could not be looked into, and so may hold a better script. */
   readonly unread: readonly Submission[]
-  /** The path of a file that has code but was not graded, such as `answer.md`. */
-  readonly skippedCode?: string
+  /** The path of a file beside the scripts that was not graded but may hold work, such as `answer.docx`. */
+  readonly otherWork?: string
 }
 
 export type StudentFile = FoundSubmission & {
@@ -81,14 +81,14 @@ export async function findStudents(
   }
   const students: Student[] = []
   for (const handIn of handIns.values()) {
-    const { submissions, unread, skippedCode } = await filesOf(handIn, roots, context, onSkip)
+    const { submissions, unread, otherWork } = await filesOf(handIn, roots, context, onSkip)
     const doubt = isGradebook && doubtAbout(handIn, submissions, roots, handIns.size === 1)
     if (doubt) onNote(doubt)
     const { key, isLate, ...owner } = handIn.owner
     const isExtra = handIn.items.every((item) => !item.owner && item.extraOwner)
     const isFromDownload =
       owner.platform !== undefined && !handIn.items.some(({ node }) => roots.includes(node))
-    students.push({ ...owner, isExtra, isFromDownload, submissions, unread, skippedCode })
+    students.push({ ...owner, isExtra, isFromDownload, submissions, unread, otherWork })
   }
   return students
 }
@@ -121,7 +121,7 @@ async function filesOf(
   roots: readonly TreeNode[],
   context: Context,
   onSkip: OnSkip,
-): Promise<Pick<Student, 'submissions' | 'unread' | 'skippedCode'>> {
+): Promise<Pick<Student, 'submissions' | 'unread' | 'otherWork'>> {
   const files: StudentFile[] = []
   const toSearch: TreeNode[] = []
   for (const item of items) {
@@ -132,12 +132,12 @@ async function filesOf(
   }
   const unreadNamed = files.filter(({ obstacle }) => obstacle)
   if (toSearch.length === 0) return { submissions: files, unread: unreadNamed }
-  const { rows, unread, skippedCode } = submissionsIn(toSearch, onSkip)
+  const { rows, unread, otherWork } = submissionsIn(toSearch, onSkip)
   for (const found of rows) {
     const item = items.find(({ node }) => isWithin(found.path, node.path)) as OrderedItem
     files.push(fileOf(found, item))
   }
-  return { submissions: files, unread: [...unreadNamed, ...unread], skippedCode }
+  return { submissions: files, unread: [...unreadNamed, ...unread], otherWork }
 }
 
 function fileOf(submission: FoundSubmission, { position, owner }: OrderedItem): StudentFile {

@@ -9,13 +9,14 @@ import { showControls } from '../../sim/core/input/control-characters.ts'
 import { fileRows, gradebookCsv, marksOf, unusedSpares } from '../class/gradebook.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE, ReportedFailure } from '../errors.ts'
+import { prepareFailureFolder, saveFailures } from '../failure-files.ts'
 import { type GradingOptions, gradeFiles } from '../grade-files.ts'
-import { GENERIC_NAME_NOTE, type StudentRow, saveFailures, summaryOf, tableOf } from '../grade-report.ts'
+import { GENERIC_NAME_NOTE, type StudentRow, summaryOf, tableOf } from '../grade-report.ts'
 import { countOption, parseDecimal, seedOption } from '../options.ts'
 import { alignColumns, examples, printReport } from '../output.ts'
 import { expandPatterns } from '../paths.ts'
 import { withProgress } from '../progress-bar.ts'
-import type { Filled, PrintSheet } from '../sheet/fill.ts'
+import type { Filled, MatchSheet } from '../sheet/fill.ts'
 
 interface Options extends GradingOptions {
   readonly failures?: string
@@ -61,8 +62,8 @@ export function gradeCommand(context: Context): Command {
         "print a learning platform's exported sheet, with the marks filled in",
       ).conflicts(['json', 'csv']),
     )
-    .option('--column <heading>', 'the column to fill: its heading, or the start of it')
-    .option('--points <n>', 'the mark for passing every test (default: one point a test)', parsePoints)
+    .option('--column <heading>', 'the column whose empty cells to fill: its heading, or the start of it')
+    .option('--points <n>', "the mark for passing every test (default: the column's maximum)", parsePoints)
     .addOption(
       countOption('jobs', 'scripts at a time', {
         default: Math.min(8, availableParallelism()),
@@ -85,10 +86,12 @@ export function gradeCommand(context: Context): Command {
 }
 
 async function grade(paths: readonly string[], options: Options, context: Context): Promise<void> {
-  const printSheet = await openSheet(paths, options, context)
-  const isGradebook = options.csv === true || printSheet !== null
+  const matchSheet = await openSheet(paths, options, context)
+  const isGradebook = options.csv === true || matchSheet !== null
   const { findStudents } = await import('../class/students.ts')
   const students = await findStudents(paths, context, { isGradebook })
+  const printSheet = matchSheet?.(students)
+  if (options.failures !== undefined) prepareFailureFolder(options.failures)
   const graded = await withProgress(context, (onProgress) =>
     gradeFiles(students, options, context, onProgress),
   )
@@ -131,16 +134,16 @@ async function openSheet(
   paths: readonly string[],
   { fill, column, points }: Options,
   context: Context,
-): Promise<PrintSheet | null> {
+): Promise<MatchSheet | null> {
   if (fill === undefined) {
     if (column === undefined && points === undefined) return null
     throw new CliError('--column and --points need --fill, with the sheet that your platform exported.')
   }
   const { prepareSheet } = await import('../sheet/fill.ts')
-  const printSheet = await prepareSheet({ path: fill, heading: column, points }, context)
+  const matchSheet = await prepareSheet({ path: fill, heading: column, points }, context)
   const missing = expandPatterns(paths).find((path) => path !== '-' && !existsSync(path))
   if (missing !== undefined) throw new CliError(`Cannot find ${missing}.`)
-  return printSheet
+  return matchSheet
 }
 
 /** A task's tests are known only from a script that ran. */

@@ -2,6 +2,7 @@
 import { basename } from 'node:path'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Mark } from '../class/gradebook.ts'
+import type { Student } from '../class/students.ts'
 import type { Context } from '../context.ts'
 import { CliError, unwrap } from '../errors.ts'
 import { labelOf, notesOf, passedCount, type Row } from '../grade-report.ts'
@@ -20,7 +21,7 @@ interface FillOptions {
 interface Result extends Match, Mark {
   /** As it is written in the sheet. */
   readonly mark: string
-  /** Why a 0 is not written. */
+  /** Why the mark is not written. */
   readonly doubt?: string
 }
 
@@ -32,11 +33,17 @@ export interface Filled {
 
 export type PrintSheet = (marks: readonly Mark[]) => Filled
 
+/** @throws a `CliError` if the students are not those of the sheet. */
+export type MatchSheet = (students: readonly Student[]) => PrintSheet
+
+/** What the platforms write in a cell that has no mark yet. */
+const NO_MARK = /^(|-|needs grading|in progress)$/i
+
 /** @throws a `CliError` if the sheet or the column cannot be filled. */
 export async function prepareSheet(
   { path, heading, points }: FillOptions,
   context: Context,
-): Promise<PrintSheet> {
+): Promise<MatchSheet> {
   const source = nameOf(path)
   const bytes = unwrap(await readBytes(path, context, false), source)
   if (bytes.length === 0)
@@ -54,40 +61,43 @@ export async function prepareSheet(
     throw new CliError(`The column "${sheet.headings[column]}" is not for marks: the platform fills it in.`)
   if (column === 0) throw new CliError('The first column cannot be filled. Keep the order of the export.')
 
-  return (marks) => {
-    const decimalSign = decimalSignOf(sheet)
-    const format = (row: Row): string => String(pointsOf(row, points)).replace('.', decimalSign)
-    const matches = matchStudents(
-      marks.map(({ student }) => student),
-      roster,
-    )
-    const matched = marks.map((mark, index) => ({
-      ...mark,
-      ...(matches[index] as Match),
-      mark: format(mark.row),
+  const maximum = roster.maximumOf(column) || undefined
+  const decimalSign = decimalSignOf(sheet)
+  const format = (row: Row): string => String(pointsOf(row, points ?? maximum)).replace('.', decimalSign)
+
+  const print = (matched: readonly Result[]): Filled => {
+    const results = matched.map((result) => ({
+      ...result,
+      doubt: doubtAboutZero(result, matched) ?? conflictIn(column, result),
     }))
-    const results = matched.map((result) => ({ ...result, doubt: doubtAboutZero(result, matched) }))
-    const cells = new Map(results.filter(isFilled).map((result) => [entryOf(result).index, result.mark]))
+    const filled = results.filter(isFilled)
+    const empty = filled.filter((result) => NO_MARK.test(cellOf(result, column)))
+    const cells = new Map(empty.map((result) => [entryOf(result).index, result.mark]))
     context.stdoutBytes(sheet.withCells(column, cells))
-    const fullMark = points ?? marks.find(({ row }) => row.tests.length > 0)?.row.tests.length
-    const maximum = roster.maximumOf(column)
-    if (fullMark && maximum && fullMark !== maximum)
-      context.stderr(
-        `A full mark is ${fullMark}, but the column's maximum is ${maximum}. To scale the marks, use --points ${maximum}.\n`,
-      )
-    const ofPlatform = results.filter(({ student }) => student.platform === roster.platform)
+    if (points && maximum && points !== maximum)
+      context.stderr(`A full mark is ${points}, as --points says. The column's maximum is ${maximum}.\n`)
+    context.stderr(describeFilled(filled) + describeRest(results, roster))
+    const title = showControls(sheet.headings[column] ?? '')
+    return {
+      count: filled.length,
+      sentence: `Filled "${title}" in ${filled.length} of ${roster.entries.length} rows.`,
+    }
+  }
+
+  return (students) => {
+    const matches = new Map(matchStudents(students, roster).map((match, index) => [students[index], match]))
+    const ofPlatform = students.filter(({ platform }) => platform === roster.platform)
+    // Brightspace's download has ids that its sheet lacks.
     if (
       roster.platform !== 'Brightspace' &&
       ofPlatform.length > 0 &&
-      ofPlatform.every(({ by }) => by === 'name')
+      ofPlatform.every((student) => matches.get(student)?.by === 'name')
     )
-      context.stderr('No id in the download is in the sheet. Check that both are from the same assignment.\n')
-    context.stderr(describeFilled(results.filter(isFilled), column) + describeRest(results, roster))
-    const title = showControls(sheet.headings[column] ?? '')
-    return {
-      count: cells.size,
-      sentence: `Filled "${title}" in ${cells.size} of ${roster.entries.length} rows.`,
-    }
+      throw new CliError(`No id in the download is in ${source}. Download both from the same assignment.`)
+    return (marks) =>
+      print(
+        marks.map((mark) => ({ ...mark, ...(matches.get(mark.student) as Match), mark: format(mark.row) })),
+      )
   }
 }
 
@@ -116,11 +126,22 @@ function doubtAboutZero(result: Result, all: readonly Result[]): string | undefi
   const entry = entryOf(result)
   const other = all.find((other) => other.problem && !hasNoScript(other) && mayBelongTo(other, entry))
   if (other) return `${row.file} would get 0, but ${other.row.file} may be theirs too`
-  if (student.skippedCode) return `they would get 0, but ${student.skippedCode} has code that was not graded`
   if (!hasNoScript(result)) return undefined
   // Anyone may name a file as Canvas does, but not with an id from the sheet.
   if (student.isFromDownload && (student.isCertain || by === 'id')) return undefined
   return `${row.file} has no script, but only a platform's whole download shows that they handed in nothing else`
+}
+
+/** A sheet does not say who entered a mark, so any may be the teacher's own. */
+function conflictIn(column: number, result: Result): string | undefined {
+  if (!isFilled(result)) return undefined
+  const cell = cellOf(result, column)
+  if (NO_MARK.test(cell) || numberIn(cell) === numberIn(result.mark)) return undefined
+  return `already has ${cell}, where the tests give ${result.mark}. To replace it, clear that cell first.`
+}
+
+function cellOf(result: Result, column: number): string {
+  return entryOf(result).cells[column]?.trim() ?? ''
 }
 
 function hasNoScript({ student, row }: Result): boolean {
@@ -142,17 +163,14 @@ function entryOf({ entries }: Result): Entry {
   return entries[0] as Entry
 }
 
-function describeFilled(filled: readonly Result[], column: number): string {
+function describeFilled(filled: readonly Result[]): string {
   const byName: string[] = []
-  const replaced: string[] = []
   const untested: string[] = []
   const noted: string[] = []
   for (const result of filled) {
-    const { by, row, mark } = result
-    const { label, cells } = entryOf(result)
-    const old = cells[column]
+    const { by, row } = result
+    const { label } = entryOf(result)
     if (by === 'name') byName.push(`${label}: ${row.file}`)
-    if (old && numberIn(old) !== numberIn(mark)) replaced.push(`${label}: was ${old}, now ${mark}`)
     if (row.tests.length === 0) untested.push(`${label}: ${row.reason}`)
     if (notesOf(row).length > 0) noted.push(`${label}: ${notesOf(row).join('; ')}`)
   }
@@ -160,7 +178,6 @@ function describeFilled(filled: readonly Result[], column: number): string {
     byName.length > 1 && byName.length === filled.length
       ? `All ${byName.length} were matched by name, not by id.\n`
       : section('These were matched by name, not by id:', byName),
-    section('These cells were overwritten:', replaced),
     section('These get 0, because no test could run:', untested),
     section('These have a note, which costs no points:', noted),
   ].join('')

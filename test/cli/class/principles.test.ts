@@ -64,13 +64,13 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
     [
       'numbered clones with one script',
       { 'handout-1001/README.md': 'To do', 'handout-1002/g.js': own('a') },
-      'handout-1001 0, handout-1002 9',
+      'handout-1001 -, handout-1002 9',
       1,
     ],
     [
       'a clone whose name begins the others',
       { 'handout-dan/README.md': 'To do', 'handout-dana/g.js': own('a'), 'handout-daniel/g.js': own('b') },
-      'handout-dan 0, handout-dana 9, handout-daniel 9',
+      'handout-dan -, handout-dana 9, handout-daniel 9',
       1,
     ],
     [
@@ -80,10 +80,10 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
         'lab3-handout-2/g.js': own('b'),
         'lab3-handout-3/README.md': 'To do',
       },
-      'lab3-handout-1 9, lab3-handout-2 9, lab3-handout-3 0',
+      'lab3-handout-1 9, lab3-handout-2 9, lab3-handout-3 -',
       1,
     ],
-    ['a Word file', { ...TWO, 'c/a.docx': zipOf({ 'a.xml': '' }) }, 'a 9, b 9, c 0', 1],
+    ['a Word file', { ...TWO, 'c/a.docx': zipOf({ 'a.xml': '' }) }, 'a 9, b 9, c -', 1],
     ['a 7z file', { ...TWO, 'c.7z': '7z' }, 'a 9, b 9, c -', 1],
     [
       'a script that is not text',
@@ -139,7 +139,7 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
         'lab3-handout.zip': zipped(SKELETON_SCRIPT),
         'screenshots/a.png': '',
       },
-      'lab3-handout-a 9, lab3-handout-b 9, lab3-handout-c 0',
+      'lab3-handout-a 9, lab3-handout-b 9, lab3-handout-c -',
       1,
     ],
     [
@@ -198,6 +198,62 @@ test('an archive beside a draft leaves no mark, and has a row among the files', 
   expect(await rowsOf(files, '--json')).toEqual(['a 3, a -, b 9', 1])
 })
 
+describe('a 0 needs evidence', () => {
+  const WORD = zipOf({ 'word/document.xml': own('a') })
+  const REPOSITORY = 'https://example.org/a/gossip'
+  const download = (files) => ({
+    ...inFolder('A_1_assignsubmission_file', files),
+    'B_2_assignsubmission_file/g.js': own('b'),
+  })
+
+  test.each<[string, Files]>([
+    ['a Word file', { 'lab.docx': WORD }],
+    ['a PDF', { 'lab.pdf': '%PDF-1.7' }],
+    ['a picture', { 'code.png': Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 0) }],
+    ['a zipped PDF', { 'lab.zip': zipOf({ 'lab.pdf': '%PDF' }) }],
+    ['Python', { 'gossip.py': 'def on_round(): pass' }],
+    ['TypeScript', { 'gossip.ts': 'let memberList: Record<number, number> = {}' }],
+    ['code below a greeting', { 'answer.txt': `Here is my code:\n${own('a')}` }],
+    ['a link in online text', { 'onlinetext.html': `<a href="${REPOSITORY}">My repository</a>` }],
+    ['a link that is named like a script', { 'g.js': REPOSITORY }],
+    ['rich text that is named like a script', { 'g.js': `{\\rtf1 ${own('a')}}` }],
+    ['a truncated link to a run', { 'link.txt': 'https://example.org/#run=eyJzY2VuYXJpbyI6' }],
+    ['a Word file beside the skeleton', { 'g.js': SKELETON_SCRIPT, 'lab.docx': WORD }],
+    ['a PDF beside a draft that fails', { 'draft.js': own('a', 0), 'final.pdf': '%PDF' }],
+    ['a link in the README of a draft that fails', { 'g.js': own('a', 0), 'README.md': REPOSITORY }],
+  ])('%s is not graded, in any output', async (_, files) => {
+    const folder = folderWith(download(files))
+    const stdin = 'Identifier,Full name,Grade\nParticipant 1,A,\nParticipant 2,B,'
+    const sheet = await gradeInPlace(['--fill', '-', '--column', 'Grade', folder], { stdin })
+    expect(sheet.stdout).toBe(`${stdin}9`)
+    expect(sheet.stderr).toContain('1 of 2 could not be graded:\n  A (1): no readable script')
+    expect(await rowsOf(download(files), '--csv')).toEqual(['A -, B 9', 1])
+    expect((await rowsOf(download(files), '--json'))[0]).toMatch(/A -, B 9$/)
+    expect((await gradeInPlace([folder])).stdout).toMatch(/A \(1\) +- .*not graded/)
+  })
+
+  test.each<[string, Files, number]>([
+    ['a syntax error', { 'g.js': 'function onRound( {' }, 0],
+    ['an empty script', { 'g.js': '' }, 0],
+    ['an empty folder', { '': '' }, 0],
+    ['a project whose script fails', { 'g.js': own('a', 0), 'README.md': 'Lab 3', 'package.json': '{}' }, 0],
+    ['a script with a report', { 'g.js': own('a', 3), 'report.pdf': '%PDF' }, 3],
+    [
+      'a script with notes that quote it',
+      { 'g.js': own('a', 3), 'notes.txt': `I began with:\n${own('a')}` },
+      3,
+    ],
+  ])('%s gets its mark', async (_, files, mark) => {
+    expect(await rowsOf(download(files), '--csv')).toEqual([`A ${mark}, B 9`, 1])
+  })
+
+  test.each(['lab.docx', 'gossip.py'])('%s is not graded as an argument either', async (name) => {
+    const folder = folderWith({ 'lab.docx': WORD, 'gossip.py': 'print(1)' })
+    const { stdout } = await gradeInPlace(['--json', join(folder, name)])
+    expect(JSON.parse(stdout).scripts[0].reason).toMatch(/^Not graded\./)
+  })
+})
+
 describe('online text', () => {
   const PAGE = 'A_1_assignsubmission_onlinetext/onlinetext.html'
   const FILE = 'A_1_assignsubmission_file/g.js'
@@ -248,7 +304,7 @@ describe('online text', () => {
       { [PAGE]: `<p>Hi</p><pre>${own('a', 0)}</pre><h3>function onRound() {}</h3>` },
       'A -',
     ],
-    ['without code', { [PAGE]: '<p>Sorry</p>' }, 'A 0'],
+    ['without code', { [PAGE]: '<p>Sorry</p>' }, 'A -'],
     ['that quotes a file', { [PAGE]: `<pre>${own('a', 0)}</pre>`, [FILE]: own('a') }, 'A 9'],
     ['that discusses a file', { [PAGE]: `<p>I began with<br>${own('a')}</p>`, [FILE]: own('a', 6) }, 'A 6'],
   ])('%s', async (_, files, row) => {

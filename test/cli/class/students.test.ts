@@ -376,7 +376,9 @@ test.each([
   const csv = await cliWithoutFigures([...args, '--csv'])
   expect(csv.stdout.split('\n').slice(1)).toEqual([
     expect.stringMatching(/^ada,/),
-    expect.stringMatching(/^bob,.*,0,0,,"No script was handed in, only bob\.pdf\."$/),
+    expect.stringMatching(
+      /^bob,.*,,,not graded: no readable script,"Not graded\. No script was handed in, only bob\.pdf\."$/,
+    ),
   ])
   expect(csv.code).toBe(1)
   const json = await cliWithoutFigures([...args, '--json'])
@@ -497,7 +499,7 @@ describe('a class', () => {
     expect(stdout.split('\n')).toEqual([
       '\ufeffStudent,ID,File,Passed,join,accuracy,Note,Reason',
       expect.stringMatching(
-        /^'=1\+1,'007,.*answer\.pdf,0,0,0,,"No script was handed in, only answer\.pdf\."$/,
+        /^'=1\+1,'007,.*answer\.pdf,,,,not graded: no readable script,"Not graded\. No script was handed in, only answer\.pdf\."$/,
       ),
       expect.stringMatching(
         /^Ada,11,.*lab\.zip.gossip\.js,2,1,1,"identical to Bo, Jr\. \(12\); best of 2 files",$/,
@@ -505,7 +507,10 @@ describe('a class', () => {
       expect.stringMatching(/^"Bo, Jr\.",12,.*gossip\.js",2,1,1,identical to Ada \(11\),$/),
       expect.stringMatching(/^'jan12,13,.*gossip\.js,0,0,0,best of 2 files,"6 nodes, no faults/),
     ])
-    expect([stderr, code]).toEqual(['error: 2 of 4 failed.', 1])
+    expect([stderr, code]).toEqual([
+      expect.stringMatching(/^error: 1 of 4 failed\.\n1 of 4 could not be graded/),
+      1,
+    ])
     expect(readdirSync(failures)).toEqual([expect.stringMatching(/^4-.*jan12-13-gossip\.join\.json$/)])
   })
 

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { bundleCli } from '../../../scripts/cli/run-from-checkout.mjs'
@@ -119,7 +119,13 @@ test('a class’s folder gives each student a row, whatever they handed in', asy
   expect(
     JSON.parse(stdout).scripts.map(({ file, unchanged }) => [relative(folder, file), unchanged]),
   ).toEqual([
-    ...Object.keys(graded).map((name) => [join(name), 'blank']),
+    // Beside an unchanged template, a document may hold the student's work.
+    ...Object.keys(graded).flatMap((name) => [
+      [join(name), 'blank'],
+      ...Object.keys(skipped)
+        .filter((other) => other.slice(0, 5) === name.slice(0, 5))
+        .map((other) => [join(other), null]),
+    ]),
     ...Object.keys(unreadable).map((name) => [join(name), null]),
   ])
   expect(stderr.match(/^Skipped/gm)).toHaveLength(3)
@@ -160,6 +166,30 @@ test('a failure comes with a link and a file that open it at its moment', async 
     run: { ...moment, failedTest: { name: 'clocks' } },
     warnings: [],
   })
+})
+
+test('--failures replaces its own files, and stops before it overwrites any other', async () => {
+  const folder = folderWith({ 'notes.json': '{}' })
+  const grade = (seed: string) =>
+    cliWithoutFigures(['grade', '--tests', 'join', '--seed', seed, '--failures', folder, '-'], {
+      stdin: BLANK_SCRIPT,
+    })
+  const path = join(folder, '1-.join.json')
+  await grade('1')
+  await grade('7')
+  const saved = readFileSync(path, 'utf8')
+  expect(JSON.parse(saved).scenario.seed).toBe(7)
+
+  for (const content of ['My notes', saved.replace('"name":null', '"name":"For the lecture"')]) {
+    writeFileSync(path, content)
+    const result = await grade('7')
+    expect(readFileSync(path, 'utf8')).toBe(content)
+    expect(result).toEqual({
+      stdout: '',
+      stderr: expect.stringContaining(`${path} would be overwritten`),
+      code: 2,
+    })
+  }
 })
 
 test('a failure tells its story, in the JSON and in the table', async () => {

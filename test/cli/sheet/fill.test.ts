@@ -38,7 +38,7 @@ test('Canvas gets scaled marks, and a note of what was late or has no row', asyn
   const { text, stderr, code } = await fill(CANVAS, files, '--column', 'Gossip lab', '--points', '10')
   expect(text).toBe(CANVAS.replace('8.00,,', '8.00,10,').replace('7.00,,', '7.00,6.67,'))
   expect(stderr.split('\n')).toEqual([
-    "A full mark is 10, but the column's maximum is 9. To scale the marks, use --points 9.",
+    "A full mark is 10, as --points says. The column's maximum is 9.",
     'These have a note, which costs no points:',
     '  Two, Student (124): late; identical to gone (125)',
     'These submissions were not matched to a row. Enter their marks yourself:',
@@ -49,38 +49,35 @@ test('Canvas gets scaled marks, and a note of what was late or has no row', asyn
   expect(code).toBe(1)
 })
 
-test('in Moodle, no script gives 0, and a row without a mark or a submission keeps its cell', async () => {
-  const sheet = MOODLE.replaceAll(',,100.00', ',50.00,100.00')
+test('in Moodle, a row without a mark or a submission keeps its cell', async () => {
+  const sheet = MOODLE.replaceAll(',,100.00', ',95.00,100.00')
   const files = {
     'Student One_5012_assignsubmission_file/answer.pdf': '%PDF',
     'Student Two_5013_assignsubmission_file/g.js': DIES,
   }
   const { text, stderr, code } = await fill(sheet, files, '--column', 'Grade', '--points', '100')
-  expect(text).toBe(sheet.replace('50.00', '0'))
+  expect(text).toBe(sheet)
   expect(stderr.split('\n')).toEqual([
-    'These cells were overwritten:',
-    '  Student One (Participant 5012): was 50.00, now 0',
-    'These get 0, because no test could run:',
-    '  Student One (Participant 5012): No script was handed in, only answer.pdf.',
     'These rows were left as they were:',
+    '  Student One (Participant 5012): not graded',
     '  Student Two (Participant 5013): not graded',
     '  Student Three (Participant 5014): no submission found',
-    '1 of 2 failed.',
-    '1 of 2 could not be graded:',
+    'error: No row was filled. 2 of 2 could not be graded:',
+    expect.stringMatching(/^ {2}Student One \(5012\): no readable script .*answer\.pdf$/),
     '  Student Two (5013): process lost',
+    expect.stringMatching(/^Mark that work yourself/),
     'To give each script more memory, lower --jobs.',
-    'Filled "Grade" in 1 of 3 rows.',
   ])
   expect(code).toBe(1)
 })
 
-test('Blackboard’s sheet stays UTF-16 with tabs, and a test is worth one point', async () => {
+test('Blackboard’s sheet stays UTF-16 with tabs', async () => {
   const sheet = exported('blackboard-download')
   const encode = (text: string): Buffer =>
     Buffer.from(`\ufeff${text.replaceAll(',', '\t').replaceAll('\n', '\r\n')}`, 'utf16le')
   const files = { 'Gossip lab_00124_attempt_2027-02-01-10-15-00_g.js': ALL }
   const { bytes, code } = await fill(encode(sheet), files, '--column', 'gossip')
-  expect(bytes).toEqual(encode(sheet.replace('Needs Grading', '9')))
+  expect(bytes).toEqual(encode(sheet.replace('Needs Grading', '10')))
   expect(code).toBe(0)
 })
 
@@ -92,14 +89,16 @@ test('Brightspace’s students are found by name', async () => {
   }
   const { text, stderr } = await fill(sheet, files, '--column', 'Gossip lab')
   expect(stderr).toContain('All 2 were matched by name, not by id.')
-  expect(text).toBe(sheet.replace('One,Student,', 'One,Student,9').replace('Two,Student,', 'Two,Student,6'))
+  expect(text).toBe(
+    sheet.replace('One,Student,', 'One,Student,10').replace('Two,Student,', 'Two,Student,6.67'),
+  )
 })
 
 test('a Brightspace row without an id is found by name', async () => {
   const sheet = exported('brightspace-export').replace('#302', '')
   const files = { '301-77 - Student One - Feb 1, 2027 1015 AM/g.js': ALL }
   const { text } = await fill(sheet, files, '--column', 'Gossip lab')
-  expect(text).toBe(sheet.replace('One,Student,', 'One,Student,9'))
+  expect(text).toBe(sheet.replace('One,Student,', 'One,Student,10'))
 })
 
 test('Canvas’s other identifiers cannot be filled', async () => {
@@ -110,18 +109,19 @@ test('Canvas’s other identifiers cannot be filled', async () => {
 const ONE = 'Student One_5012_assignsubmission_file'
 
 test.each<[Files, RegExp]>([
-  [{ 'Student One.pdf': '%PDF', 'Student One - gossip.js': ALL }, /One\.pdf would get 0, but .*gossip\.js/],
+  [{ 'Student One.pdf': '%PDF', 'Student One - gossip.js': ALL }, /5012\): not graded/],
   [{ 'Student One.js': '{', 'Student One (2).js': ALL }, /One\.js would get 0, but .*\(2\)\.js/],
-  [{ [`${ONE}/a.pdf`]: '%PDF', 'Student One.js': ALL }, /a\.pdf would get 0, but .*One\.js/],
-  [{ 'Student One.pdf': '%PDF' }, /One\.pdf has no script, but only a platform/],
+  [{ 'Student One.js': '{', 'Student One - lab.pdf': '%PDF' }, /One\.js would get 0, but .*lab\.pdf/],
+  [{ [`${ONE}/a.js`]: '{', 'Student One.js': ALL }, /a\.js would get 0, but .*One\.js/],
+  [{ 'Student One.pdf': '%PDF' }, /no readable script .*One\.pdf/],
   [{ 'Student One/': '' }, /One has no script, but only a platform/],
-  [{ [`${ONE}/a.md`]: STARTER_SCRIPT }, /a\.md has code that was not graded/],
-  [{ [`${ONE}/a.md`]: STARTER_SCRIPT, [`${ONE}/plot.js`]: '{' }, /a\.md has code/],
-  [{ [`${ONE}/g.test.js`]: ALL, [`${ONE}/g.js`]: '{' }, /test\.js has code/],
-  [{ [`${ONE}/a.pdf`]: '%PDF', 'late/Student One.js': ALL }, /late.Student One\.js may be theirs/],
+  [{ [`${ONE}/a.md`]: STARTER_SCRIPT }, /no readable script .*a\.md/],
+  [{ [`${ONE}/a.md`]: STARTER_SCRIPT, [`${ONE}/plot.js`]: '{' }, /no readable script .*a\.md/],
+  [{ [`${ONE}/g.test.js`]: ALL, [`${ONE}/g.js`]: '{' }, /no readable script .*test\.js/],
+  [{ [`${ONE}/a.js`]: '{', 'late/Student One.js': ALL }, /late.Student One\.js may be theirs/],
 ])('a doubtful 0 is not written, and the reason is given (%#)', async (files, reason) => {
   const { text, stderr } = await fill(MOODLE, { ...files, 'Student Two.js': SIX }, '--column', 'Grade')
-  expect(text).toBe(MOODLE.replace(/(two@.*?),,/, '$1,6,'))
+  expect(text).toBe(MOODLE.replace(/(two@.*?),,/, '$1,66.67,'))
   expect(stderr).toMatch(reason)
 })
 
@@ -136,24 +136,17 @@ test('a report that a pattern picks from a download gets no 0', async () => {
   expect((await gradeQuickly(args, { stdin: MOODLE })).stdout).toBe(MOODLE.trimEnd())
 })
 
-test.each([
-  [5012, false],
-  [77, true],
-])('with the id %i, another assignment’s sheet is suspected: %s', async (id, warns) => {
-  const { stderr } = await fill(
-    MOODLE,
-    { [`Student One_${id}_assignsubmission_file/g.js`]: ALL },
-    '--column',
-    'Grade',
-  )
-  expect(stderr.includes('the same assignment')).toBe(warns)
+test('another assignment’s sheet is refused', async () => {
+  const files = { 'Student One_77_assignsubmission_file/g.js': ALL }
+  const { text, stderr, code } = await fill(MOODLE, files, '--column', 'Grade')
+  expect([text, stderr, code]).toEqual(['', expect.stringContaining('from the same assignment'), 2])
 })
 
 test('a backup of the download does not take a student’s row', async () => {
   const files = { [`${ONE}/g.js`]: ALL, 'backup.zip': zipOf({ [`${ONE}/g.js`]: SIX }) }
   const { text, stderr, code } = await fill(MOODLE, files, '--column', 'Grade')
-  expect([text, code]).toEqual([MOODLE.replace(',,', ',9,'), 0])
-  expect(stderr).toContain('mark 6, named like a backup or a handout')
+  expect([text, code]).toEqual([MOODLE.replace(',,', ',100,'), 0])
+  expect(stderr).toContain('mark 66.67, named like a backup or a handout')
 })
 
 test('a mark has a decimal comma if the sheet’s numbers do', async () => {
@@ -176,26 +169,29 @@ test('the start of a heading does not end inside a number', async () => {
   expect(text).toBe(sheet.replace('12,,', '12,,9'))
 })
 
-test('a cell is named if its value changes, and so is a match by name', async () => {
-  const sheet = CANVAS.replace('8.00,,', '8.00,EX,').replace('7.00,,', '7.00,9.00,')
-  const files = { 'Student Two/g.js': `${ALL}!`, 'onestudent_123_71_g.js': ALL }
-  const { stderr, code } = await fill(sheet, files, '--column', 'Gossip')
-  expect(stderr.split('\n').slice(0, -1)).toEqual([
-    'These were matched by name, not by id:',
-    expect.stringMatching(/^ {2}Two, Student \(124\): .*g\.js$/),
-    'These cells were overwritten:',
-    '  One, Student (123): was EX, now 9',
-  ])
-  expect(code).toBe(0)
-})
+test.each(['EX', '8.5', '0'])(
+  'the mark %s stays, and its row is named with the tests’ mark',
+  async (mark) => {
+    const sheet = CANVAS.replace('8.00,,', `8.00,${mark},`).replace('7.00,,', '7.00,9.00,')
+    const files = { 'Student Two/g.js': ALL, 'onestudent_123_71_g.js': SIX }
+    const { text, stderr } = await fill(sheet, files, '--column', 'Gossip')
+    expect(text).toBe(sheet)
+    expect(stderr.split('\n').slice(0, 4)).toEqual([
+      'These were matched by name, not by id:',
+      expect.stringMatching(/^ {2}Two, Student \(124\): .*g\.js$/),
+      'These rows were left as they were:',
+      `  One, Student (123): already has ${mark}, where the tests give 6. To replace it, clear that cell first.`,
+    ])
+  },
+)
 
 test.each([
   ['moodle-worksheet', 'Grade', 100],
   ['blackboard-download', 'Gossip', 10],
   ['brightspace-export', 'Gossip', 10],
-])('the maximum in %s is compared with a full mark', async (name, column, maximum) => {
-  const { stderr } = await fill(exported(name), { 'Student One.js': ALL }, '--column', column)
-  expect(stderr).toContain(`A full mark is 9, but the column's maximum is ${maximum}.`)
+])('the maximum in %s is the full mark', async (name, column, maximum) => {
+  const { text } = await fill(exported(name), { 'Student One.js': ALL }, '--column', column)
+  expect(text).toMatch(new RegExp(`One.*,"?${maximum}("|,)`))
 })
 
 test('namesakes are not said to have handed in nothing, and an unfilled sheet is a failure', async () => {
