@@ -3,6 +3,7 @@ import { createReadStream, readFileSync, statSync } from 'node:fs'
 import { describeError } from '../formats/describe-error.ts'
 import { decodeText } from '../formats/encoding.ts'
 import {
+  type Content,
   type ContentOf,
   type Kind,
   MAX_FILE_BYTES,
@@ -15,6 +16,7 @@ import { readConfig } from '../interop/config/read.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { describeConflict } from './conflicts.ts'
 import type { Context } from './context.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
 
@@ -26,8 +28,26 @@ export function readInput(path: string, exitCode?: number): Buffer {
   }
 }
 
-/** Reads a file of one of the `kinds`, and prints a warning for what it ignored. */
+/** Reads a file to run it. Refuses it if the result would not be that of the settings in the file. */
 export async function loadFile<K extends Kind>(
+  path: string,
+  kinds: readonly K[],
+  context: Context,
+  runRegistry?: Registry,
+): Promise<ContentOf<K>> {
+  const content = await readContent(path, kinds, context, runRegistry)
+  const [conflict] = content.warnings.flatMap((warning) => describeConflict(warning) ?? [])
+  if (conflict) throw new CliError(`${nameOf(path)}: ${conflict}`)
+  printWarnings(path, content, context)
+  return content
+}
+
+export function printWarnings(path: string, { warnings }: Content, context: Context): void {
+  for (const warning of warnings) context.stderr(`warning: ${nameOf(path)}: ${describeError(warning)}\n`)
+}
+
+/** Reads a file of one of the `kinds`, without acting on its warnings. */
+export async function readContent<K extends Kind>(
   path: string,
   kinds: readonly K[],
   context: Context,
@@ -49,9 +69,7 @@ export async function loadFile<K extends Kind>(
     throw new CliError(
       `${source}: ${describeError(read.error)}\nIt looks like a configuration of ${system}. To check its timeouts, run: gossip-playground advise ${path}`,
     )
-  const content = unwrap(read, source)
-  for (const warning of content.warnings) context.stderr(`warning: ${source}: ${describeError(warning)}\n`)
-  return content
+  return unwrap(read, source)
 }
 
 /** Returns the name of the real system that a file configures, if any. */

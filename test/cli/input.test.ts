@@ -148,6 +148,18 @@ test('errors and warnings name the file and the place', async () => {
   })
 })
 
+test('run refuses a file whose settings it would leave out', async () => {
+  const scenario = { nodes: 3 }
+  const takes = [{ id: 0, parent: null, cause: null, scenario }]
+  const saved = { format: 'gossip-playground', version: 1, scenario, take: 0, takes }
+  const run = (file) => cli('run - --rounds 1', { stdin: JSON.stringify(file) })
+  expect(await run(saved)).toMatchObject({ stderr: '', code: 0 })
+  const refusal = (text) => ({ stdout: '', stderr: expect.stringContaining(text), code: 2 })
+  expect(await run({ ...saved, scenario: { nodes: 4 } })).toEqual(refusal('Make the two agree'))
+  const code = { text: 'let memberList = {}', declares: {}, members: '0' }
+  expect(await run({ protocol: 'own', code })).toEqual(refusal('"members" cannot apply'))
+})
+
 describe('under a cap on memory and time, the command refuses', () => {
   let program = ''
   beforeAll(async () => {

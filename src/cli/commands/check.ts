@@ -6,7 +6,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { compileErrorOf } from '../compile-script.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
-import { loadFile, nameOf } from '../input.ts'
+import { nameOf, printWarnings, readContent } from '../input.ts'
 import { RUN_REGISTRY } from '../large-run.ts'
 import { examples, printReport } from '../output.ts'
 
@@ -19,7 +19,8 @@ export function checkCommand(context: Context): Command {
     .argument('<file>', 'a file, or - for standard input')
     .addHelpText('after', examples('check lesson.json'))
     .action(async (path: string) => {
-      const content = await loadFile(path, ALL_KINDS, context, RUN_REGISTRY)
+      const content = await readContent(path, ALL_KINDS, context, RUN_REGISTRY)
+      printWarnings(path, content, context)
       for (const [place, scenario] of scenariosIn(content)) {
         const error = compileErrorOf(scenario)
         if (error) throw new CliError(`${nameOf(path)}: ${place}${error}`)

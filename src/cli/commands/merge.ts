@@ -44,14 +44,14 @@ export function mergeCommand(context: Context): Command {
           'Some results are from an earlier version, in which every seed had the same trials. They are left out, so run their sweep again.\n',
         )
       const rows = sweepTable(plan, found)
+      if (rows.ok && !haveOwnSeeds(plan, found))
+        throw new CliError(
+          'These results are from an earlier version, in which every seed had the same trials. Run the sweep again to vary the seed.',
+        )
       const edition = editionOf(found)
       if (rows.ok && edition !== RULES_EDITION)
         context.stderr(
           `${paths[0]} was measured under rules edition ${edition}. This is edition ${RULES_EDITION}, which may give other results.\n`,
-        )
-      if (rows.ok && !haveOwnSeeds(plan, found))
-        context.stderr(
-          'These results are from an earlier version, in which every seed had the same trials. Run the sweep again to vary the seed.\n',
         )
       const missing = missingOutcomes(plan, found).join(' and ')
       if (rows.ok && missing)

@@ -14,6 +14,8 @@ import { CliError, EXIT_INTERRUPTED, reasonOf, unwrap } from '../errors.ts'
 import { loadFile, readInput } from '../input.ts'
 import { countOption } from '../options.ts'
 import { examples } from '../output.ts'
+import { checkOwnFile } from '../own-file.ts'
+import { pathKey } from '../paths.ts'
 import { runBlocks } from '../pool.ts'
 import { withProgress } from '../progress-bar.ts'
 
@@ -48,13 +50,17 @@ async function sweep(path: string, options: Options, context: Context): Promise<
   const out =
     options.out ?? `${path.replace(/\.jsonc?$/, '')}${shards > 1 ? `.${shard}-of-${shards}` : ''}.jsonl`
   const partial = `${out}.part`
+  const blocks = blocksOf(plan, { shard, shards })
+  // A plan on one line reads as results without a block, which only a shard with nothing to do leaves behind.
+  const isEmptyShard = (saved: Buffer): boolean =>
+    blocks.length === 0 && saved.toString() === formatPlanLine(text) && pathKey(out) !== pathKey(path)
+  checkOwnFile(out, '--out', (saved) => hasBlocks(saved) || isEmptyShard(saved))
   const found = await savedResults(file, [out, partial], context)
   const save = (): void => writeFileSync(partial, formatPlanLine(text) + found.map(formatBlockLine).join(''))
   // Rewriting the file drops a torn last line, so that new lines follow whole ones.
   writing(out, save)
 
   const saved = new Set(found.map(({ cell, block }) => `${cell}/${block}`))
-  const blocks = blocksOf(plan, { shard, shards })
   const pending = blocks.filter(({ cell, block }) => !saved.has(`${cell}/${block}`))
   const interruption = new AbortController()
   context.onInterrupt(() => interruption.abort())
@@ -82,6 +88,11 @@ async function sweep(path: string, options: Options, context: Context): Promise<
     renameSync(partial, out)
   })
   context.stdout(`${shards > 1 ? out : asJson(unwrap(sweepTable(plan, found), out), text)}\n`)
+}
+
+function hasBlocks(saved: Buffer): boolean {
+  const read = readFile(saved, ['results'], { registry: LARGE_CLUSTER_REGISTRY })
+  return read.ok && read.value.found.length > 0
 }
 
 function parseShard(text: string): Options['shard'] {

@@ -188,13 +188,51 @@ test('a missing output folder is reported before any work is done', async () => 
   })
 })
 
-test('a file that holds no results is neither overwritten nor merged', async () => {
-  for (const args of [
-    ['sweep', path('plan.json'), '--out', path('plan.json')],
-    ['merge', path('plan.json')],
-  ])
-    expect((await cli(args)).stderr).toContain('plan.json is not a results file written by sweep.')
-  expect(JSON.parse(read('plan.json'))).toEqual(PLAN)
+test('a file that holds no results is not merged', async () => {
+  expect((await merge([path('plan.json')])).stderr).toContain(
+    'plan.json is not a results file written by sweep.',
+  )
+})
+
+test.each([
+  ['the plan, on one line', 'plan.json', `${JSON.stringify(PLAN)}\n`],
+  ['the plan, without a line break', 'plan.json', JSON.stringify(PLAN)],
+  ['a copy of the plan', 'copy.json', `${JSON.stringify({ rules: RULES_EDITION, ...PLAN })}\n`],
+  ['notes', 'notes.txt', 'To do'],
+])('--out does not overwrite %s', async (_, name, content) => {
+  writeFileSync(path(name), content)
+  const { stderr, code } = await sweep([path('plan.json'), '--out', path(name)])
+  expect(read(name)).toBe(content)
+  expect([stderr, code]).toEqual([expect.stringContaining(`${name} would be overwritten`), 2])
+  expect(existsSync(path(`${name}.part`))).toBe(false)
+})
+
+test('a shard without trials can run again, but not over its plan', async () => {
+  const plan = `${JSON.stringify({ rules: RULES_EDITION, ...PLAN, trials: 1 })}\n`
+  writeFileSync(path('plan.json'), plan)
+  const args = [path('plan.json'), '--shard', '9/9']
+  expect([(await sweep(args)).code, (await sweep(args)).code]).toEqual([0, 0])
+  expect(read('plan.9-of-9.jsonl')).toBe(plan)
+  expect((await sweep([...args, '--out', path('plan.json')])).code).toBe(2)
+})
+
+test.each([
+  [{ lines: { name: 'nodes', values: [3, 4] } }, 'every line would be the same'],
+  [
+    { scenario: { nodes: 3 }, across: { name: 'cluster', values: ['a'] }, clusters: { a: { nodes: 2 } } },
+    'Move its settings into each',
+  ],
+])('a plan with settings that would not be measured is refused (%#)', async (change, advice) => {
+  writeFileSync(path('plan.json'), JSON.stringify({ ...PLAN, trials: 1, ...change }))
+  expect(await sweep([path('plan.json')])).toEqual({
+    stdout: '',
+    stderr: expect.stringContaining(advice),
+    code: 2,
+  })
+  expect(await cli(['check', path('plan.json')])).toMatchObject({
+    stderr: expect.stringMatching(/^warning/),
+    code: 0,
+  })
 })
 
 test('merge names the file that has another plan or another rules edition', async () => {
@@ -259,13 +297,11 @@ test.each([
   expect(readdirSync(folder)).toHaveLength(4)
 })
 
-test('merge prints results that did not vary the seed, with a warning', async () => {
+test('merge refuses results that did not vary the seed', async () => {
   writeFileSync(path('old.jsonl'), OLD_SEEDS)
   const { code, stdout, stderr } = await merge([path('old.jsonl')])
-  expect(code).toBe(0)
+  expect([stdout, code]).toEqual(['', 2])
   expect(stderr).toContain('every seed had the same trials. Run the sweep again')
-  const [first, ...others] = meansOf(stdout)
-  expect(others).toEqual([first, first])
 })
 
 test('results that varied the seed never share a table with results that did not', async () => {
