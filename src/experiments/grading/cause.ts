@@ -45,7 +45,6 @@ interface Followed {
 /** Returns null if the node's own story holds the cause, or if no other node had the news and a way to pass it on. */
 export function followCause(wrong: Case, told: ToldMissing): Followed | null {
   const { plot, course, start, hasLateNews } = told
-  if (plot.kind === 'old-value') return null
   const stale = plot.kind !== 'never-told' && (sameValue(wrong) ?? sentDropped(wrong, course.deciding))
   if (stale) return stale
   if (course.line !== null || hasLateNews || (plot.kind === 'timed-out' && plot.missesUpdate)) return null

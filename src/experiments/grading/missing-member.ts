@@ -193,7 +193,10 @@ function recentlyDropped(wrong: Case, drop: LoggedCall): ToldMissing {
 
   const changed = momentOf('changed', change)
   const silence = listed.filter(({ position }) => position > start)
-  const newer = silence.filter(({ offered }) => (offered ?? ABSENT) > held)
+  const isOld = oldValueTest(wrong)
+  const newer = silence.filter(
+    ({ offered, position }) => (offered ?? ABSENT) > held && !isOld(offered, position),
+  )
   const silent = { silentTicks: drop.tick - change.tick, repeats: silence.filter(repeatsValue).length }
   if (newer[0]) {
     const told = ignored(wrong, newer, [changed, dropped])
