@@ -31,7 +31,7 @@ export interface Filled {
   readonly sentence: string
 }
 
-export type PrintSheet = (marks: readonly Mark[]) => Filled
+type PrintSheet = (marks: readonly Mark[]) => Filled
 
 /** @throws a `CliError` if the students are not those of the sheet. */
 export type MatchSheet = (students: readonly Student[]) => PrintSheet
