@@ -62,7 +62,7 @@ test('a pasted Consul block leads to a copied recommendation and a comparison', 
   await text.fill('gossip_lan {\n  probe_interval = "soon"\n}')
   await expect(text).toHaveAccessibleDescription(/^Line 2: probe_interval must be a duration/)
   await text.fill('gossip_lan {\n  suspicion_mult = 3\n  suspicion_mult = 5\n}')
-  await expect(text).toHaveAccessibleDescription(/^Line 2: this suspicion_mult was not used/)
+  await expect(text).toHaveAccessibleDescription(/^Lines 2 and 3 give suspicion_mult different values/)
   const comment = `# ${'x'.repeat(50_000)}\n`
   await text.fill(`${comment}suspicion_mult = 7`)
   await expect(page.getByRole('row', { name: 'suspicion_mult 7 line 2' })).toBeVisible()

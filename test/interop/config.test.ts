@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: HOCON and shells write substitutions that way.
 import { expect, test } from 'vitest'
-import { defaultSettings, SYSTEMS } from '../../src/experiments/advisor/systems.ts'
-import { MAX_CONFIG_LENGTH, readConfig, settingsOf } from '../../src/interop/config/read.ts'
+import { defaultSettings } from '../../src/experiments/advisor/systems.ts'
+import { MAX_CONFIG_LENGTH, readConfig } from '../../src/interop/config/read.ts'
 import { writeConfig } from '../../src/interop/config/write.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { slowTest } from '../support/cases.ts'
@@ -49,7 +49,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['{\n"gossip_lan": {\n"suspicion_mult" 4 }}', 'syntax@3'],
   [
     'ingester:\n  gossip_nodes: 9\nmemberlist:\n  join_members: [a]\n  gossip_interval: "500ms" # slow\n  pull_push_interval: 1m',
-    'loki gossip_interval=500@5 pull_push_interval=60000@6; (ignored@2)',
+    'loki gossip_interval=500@5 pull_push_interval=60000@6; unread@2',
   ],
   ['mimir:\n  structuredConfig:\n    memberlist: { gossip_nodes: 5 }', 'loki gossip_nodes=5@3'],
   [
@@ -231,7 +231,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   // Values that are overridden, elsewhere or out of place.
   [
     'global:\n  name: consul\nserver:\n  extraConfig: |\n    {"gossip_lan": {"suspicion_mult": 6}}\nclient:\n  extraConfig: |\n    {"gossip_lan": {"suspicion_mult": 8}}',
-    'consul suspicion_mult=8@8; (overridden@5)',
+    'consul; conflict@5',
   ],
   [
     'mimir:\n  structuredConfig:\n    memberlist:\n      gossip_nodes: 6\n  config: |\n    memberlist:\n      gossip_nodes: 4',
@@ -240,16 +240,16 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['x: &c\n  gossip_nodes: 4\nmemberlist:\n  gossip_nodes: 6\n  <<: *c', 'loki gossip_nodes=6@4'],
   [
     'cluster-node-timeout 5000\ninclude /etc/redis/local.conf',
-    'redis cluster-node-timeout=5000@1; (include@2)',
+    'redis cluster-node-timeout=5000@1; include@2',
   ],
   [
     'akka {\n include required(classpath("c.conf"))\n cluster.failure-detector {\n  include "fd"\n  threshold = 12\n }\n}',
-    'akka threshold=12@5; (include@2)',
+    'akka threshold=12@5; include@4',
   ],
   ['akka.remote.watch-failure-detector.threshold = 12', 'akka; (ignored@1)'],
   [
     'fd { threshold = 12 }\nakka.cluster.failure-detector = ${fd}\nakka.cluster.failure-detector { heartbeat-interval = 2s }',
-    'akka heartbeat-interval=2000@3; (ignored@1)',
+    'akka heartbeat-interval=2000@3; variable-block@2; (ignored@1)',
   ],
   ['memberlist:\n\tgossip_nodes: 5', 'loki gossip_nodes=5@2; (tabs@2)'],
   // Files that have no gossip settings.
@@ -274,7 +274,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['architecture: replication\nconfig: |\n  cluster-node-timeout 5000', 'sentinel'],
   ['redis-cluster:\n  usePassword: true\npostgresql:\n  architecture: standalone', 'redis'],
   ['REDIS_SENTINEL_ENABLED=false\nREDIS_CLUSTER_NODE_TIMEOUT=5000', 'redis cluster-node-timeout=5000@2'],
-  ['cluster-enabled no\ninclude cluster.conf', 'redis; (include@2)'],
+  ['cluster-enabled no\ninclude cluster.conf', 'redis; include@2'],
   ['include base.conf\ncluster-enabled no', 'sentinel'],
   ['redis-server --cluster-node-timeout 5000\nredis-server b.conf --sentinel', 'sentinel'],
   [
@@ -286,10 +286,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
     'redis-server a.conf --cluster-node-timeout 5000\nredis-server b.conf --sentinel',
     'redis cluster-node-timeout=5000@1',
   ],
-  [
-    'include a.conf\ncluster-node-timeout 5000\nsentinel myid 1',
-    'redis cluster-node-timeout=5000@2; (include@1)',
-  ],
+  ['include a.conf\ncluster-node-timeout 5000\nsentinel myid 1', 'redis cluster-node-timeout=5000@2'],
   [`redis-server --cluster-enabled \${ON:-yes}\nredis-server b.conf --sentinel`, 'redis'],
   // Blocks that a chart ignores, and similar ones that count.
   [
@@ -312,7 +309,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['loki:\n  memberlistConfig: {}\n  extraMemberlistConfig:\n    gossip_nodes: 5', 'loki gossip_nodes=5@4'],
   ['loki:\n  auth_enabled: false\n---\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@5'],
   ['memberlist: &m\n  gossip_nodes: 5\nloki:\n  extraMemberlistConfig: *m', 'loki gossip_nodes=5@2'],
-  ['tempo:\n  structuredConfig: {}\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@4; (tempo@1)'],
+  ['tempo:\n  structuredConfig: {}\nmemberlist:\n  gossip_nodes: 5', 'tempo gossip_nodes=5@4'],
   // Look-alikes.
   ['akka {\n  cluster.gossip-interval = 2s\n}', 'akka'],
   ['ingress:\n  path: /*\nconfig: |\n  cluster-node-timeout 5000', 'redis cluster-node-timeout=5000@4'],
@@ -345,16 +342,6 @@ slowTest('oversized and deeply nested text gets an error', () => {
     'cassandra phi_convict_threshold=9@40001',
   )
   expect(summary(`{"gossip_lan":${'['.repeat(90_000)}`)).toBe('syntax@1')
-})
-
-test.each(SYSTEMS.slice(0, 8))('what is written for $name is read back', (system) => {
-  const defaults = defaultSettings(system, LOCAL_REGISTRY)
-  const changed = Object.fromEntries(
-    Object.entries(defaults).map(([name, value]) => [name, Math.abs(value - 1)]),
-  )
-  expect(settingsOf(readConfig(writeConfig(system, changed, defaults, defaults)[0].text), system)).toEqual(
-    changed,
-  )
 })
 
 test.each([

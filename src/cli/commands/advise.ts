@@ -20,12 +20,13 @@ import {
   describeConfigError,
   describeConfigWarning,
 } from '../../interop/config/describe.ts'
+import type { FoundSetting } from '../../interop/config/precedence.ts'
 import {
   type Config,
-  type FoundSetting,
   NO_CONFIG,
   productName,
   readConfig,
+  readingOf,
   settingsOf,
 } from '../../interop/config/read.ts'
 import { formatValue } from '../../interop/config/write.ts'
@@ -104,11 +105,19 @@ async function run(path: string | undefined, options: Options, context: Context)
   const system = SYSTEMS.find((one) => one.id === id) ?? config.systems[0]?.system
   if (system === undefined)
     throw new CliError('Give a configuration file, or --system to start from its defaults.')
-  for (const { system: other } of config.systems)
-    if (other !== system)
-      context.stderr(
-        `note: The file also has ${productName(other, config)}. Use --system ${other.id} for it.\n`,
+  const reading = readingOf(config, system)
+  for (const one of config.systems) {
+    if (one === reading) continue
+    const [name, other] = [productName(one.system, config), one.system]
+    // One file serves both of Consul's pools. Any other system would be simulated without the file's settings.
+    const isOtherPool = [system, other].every((each) => each.id.startsWith('consul'))
+    const isCertain = one.found.length > 0 || other.settings === system.settings
+    if (!reading && !isOtherPool && isCertain)
+      throw new CliError(
+        `The file configures ${name}, not ${system.name}. Use --system ${other.id}, or leave the file out.`,
       )
+    context.stderr(`note: The file also has ${name}. Use --system ${other.id} for it.\n`)
+  }
   const settings = settingsOf(config, system)
   if (probeOutlastsInterval({ ...defaultSettings(system, LOCAL_REGISTRY), ...settings }))
     throw new CliError(timeout.errors.probeTimeout)
@@ -131,7 +140,7 @@ async function run(path: string | undefined, options: Options, context: Context)
   const advice = advise(plan, results, LOCAL_REGISTRY)
   if (advice === null) throw new Error('the sweep gave no results')
   const answer = describeAdvice(advice, LOCAL_REGISTRY, messages, config)
-  const found = config.systems.find((one) => one.system === system)?.found ?? []
+  const found = reading?.found ?? []
   if (json) printReport(context, { ...conditions, ...reportOf(advice, answer, found) })
   else context.stdout(`${textOf(advice, answer, found, productName(system, config))}\n`)
 }
@@ -139,11 +148,10 @@ async function run(path: string | undefined, options: Options, context: Context)
 async function loadConfig(path: string, systemId: string | undefined, context: Context): Promise<Config> {
   const bytes = unwrap(await readBytes(path, context, false), nameOf(path))
   const config = readConfig(unwrap(decodeText(bytes), nameOf(path)), systemId)
+  const errors = config.errors.map((one) => describeConfigError(one, messages))
+  if (errors.length > 0) throw new CliError(`${nameOf(path)}: ${errors.join(' ')}`)
   for (const warning of config.warnings) context.stderr(`note: ${describeConfigWarning(warning, messages)}\n`)
-  if (config.errors.length === 0) return config
-  throw new CliError(
-    `${nameOf(path)}: ${config.errors.map((one) => describeConfigError(one, messages)).join(' ')}`,
-  )
+  return config
 }
 
 function textOf(

@@ -17,7 +17,7 @@ export interface Setting {
   readonly unit: 'ms' | 'count' | 'decimal'
   readonly minimum: number
   readonly maximum: number
-  /** The trials lack what it is for, such as a partition, a restart or a long history. Advice never changes it. */
+  /** Advice never changes it. Most of these are for what the trials lack, such as a partition or a restart. */
   readonly isUnmeasured?: boolean
 }
 
@@ -28,6 +28,8 @@ export interface System {
   readonly id: string
   readonly protocol: string
   readonly preset: string
+  /** The defaults in which the system differs from its preset. */
+  readonly defaults?: Settings
   readonly settings: readonly Setting[]
   /** The parameter that sets the timeout; null if the system exposes none. */
   readonly timeoutParam: string | null
@@ -80,9 +82,41 @@ const MEMBERLIST = {
 const CONSUL = { ...MEMBERLIST, settings: memberlistSettings((key) => key) }
 const GO = {
   ...MEMBERLIST,
-  settings: memberlistSettings((key) =>
-    key.replace(/(?:^|_)(.)/g, (_, first: string) => first.toUpperCase()),
-  ),
+  settings: [
+    ...memberlistSettings((key) => key.replace(/(?:^|_)(.)/g, (_, first: string) => first.toUpperCase())),
+    ...[
+      count('IndirectChecks', 'indirectChecks', 0, 16),
+      count('SuspicionMaxTimeoutMult', 'suspicionMaxMult', 1, 100),
+      count('AwarenessMaxMultiplier', 'awarenessMax', 1, 64),
+      time('PushPullInterval', 'pushPullMs'),
+      time('GossipToTheDeadTime', 'gossipToDeadMs'),
+    ].map(unmeasured),
+  ],
+}
+/** Grafana's databases share these settings through a library, dskit. */
+const DSKIT = {
+  protocol: 'swim',
+  preset: 'loki',
+  settings: [
+    count('retransmit_factor', 'retransmitMult', 1, 100),
+    time('gossip_interval', 'gossipIntervalMs'),
+    count('gossip_nodes', 'gossipNodes', 1, 64),
+    unmeasured(time('pull_push_interval', 'pushPullMs')),
+    unmeasured(time('gossip_to_dead_nodes_time', 'gossipToDeadMs')),
+    unmeasured(time('dead_node_reclaim_time', 'deadReclaimMs')),
+    unmeasured(time('rejoin_interval', 'rejoinMs')),
+  ],
+  // The probe times and the suspicion are fixed. Faster gossip only helps a refutation to arrive in time.
+  timeoutParam: null,
+  variants: ({
+    retransmitMult = 0,
+    gossipIntervalMs = 0,
+    gossipNodes = 0,
+  }: Settings): readonly Settings[] => [
+    { retransmitMult: 2 * retransmitMult },
+    { gossipNodes: 2 * gossipNodes },
+    { gossipIntervalMs: Math.ceil(gossipIntervalMs / 2) },
+  ],
 }
 const PEKKO = {
   protocol: 'phi',
@@ -103,27 +137,12 @@ const PEKKO = {
 export const SYSTEMS: readonly [System, ...System[]] = [
   { ...CONSUL, name: 'Consul LAN', id: 'consul', preset: 'consul' },
   { ...CONSUL, name: 'Consul WAN', id: 'consul-wan', preset: 'consul-wan' },
+  { ...DSKIT, name: 'Loki / Mimir', id: 'loki' },
   {
-    name: 'Loki / Mimir',
-    id: 'loki',
-    protocol: 'swim',
-    preset: 'loki',
-    settings: [
-      count('retransmit_factor', 'retransmitMult', 1, 100),
-      time('gossip_interval', 'gossipIntervalMs'),
-      count('gossip_nodes', 'gossipNodes', 1, 64),
-      unmeasured(time('pull_push_interval', 'pushPullMs')),
-      unmeasured(time('gossip_to_dead_nodes_time', 'gossipToDeadMs')),
-      unmeasured(time('dead_node_reclaim_time', 'deadReclaimMs')),
-      unmeasured(time('rejoin_interval', 'rejoinMs')),
-    ],
-    // The probe times and the suspicion are fixed. Faster gossip only helps a refutation to arrive in time.
-    timeoutParam: null,
-    variants: ({ retransmitMult = 0, gossipIntervalMs = 0, gossipNodes = 0 }): readonly Settings[] => [
-      { retransmitMult: 2 * retransmitMult },
-      { gossipNodes: 2 * gossipNodes },
-      { gossipIntervalMs: Math.ceil(gossipIntervalMs / 2) },
-    ],
+    ...DSKIT,
+    name: 'Tempo',
+    id: 'tempo',
+    defaults: { retransmitMult: 2, gossipIntervalMs: 1000, gossipNodes: 2 },
   },
   {
     name: 'Alertmanager',
@@ -174,10 +193,10 @@ export const SYSTEMS: readonly [System, ...System[]] = [
 ]
 
 /** Returns all parameters of the system's preset. */
-export function presetParams({ protocol, preset }: System, { protocols }: Registry): Params {
+export function presetParams({ protocol, preset, defaults }: System, { protocols }: Registry): Params {
   const declaration = protocols.find(({ name }) => name === protocol)
   const given = declaration?.presets?.find(({ name }) => name === preset)?.params
-  const params = declaration && given && readParams(parametersOf(declaration), given)
+  const params = declaration && given && readParams(parametersOf(declaration), { ...given, ...defaults })
   if (!params?.ok) throw new Error(`${protocol} has no valid preset ${preset}`)
   return params.value
 }

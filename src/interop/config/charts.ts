@@ -9,7 +9,7 @@ const DEPLOYMENT_MODE = /^((?:[\w-]+\.)*)deploymentMode$/
 const SINGLE_BINARY = /^((?:[\w-]+\.)*)singleBinary\./
 const LOKI_MODE = /^(Monolithic|SingleBinary|SimpleScalable|Distributed)\b/
 /** The user's own template may pass the top-level block on. */
-const PASSES_MEMBERLIST = /\.Values\.memberlist\b(?!\.service)/
+export const PASSES_MEMBERLIST = /\.Values\.memberlist\b(?!\.service)/
 
 /** Recognises the values of Loki's or Mimir's chart. `root` is the prefix that a parent chart or a release adds. */
 function grafanaChartIn(entries: readonly Entry[]) {

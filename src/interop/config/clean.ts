@@ -5,6 +5,8 @@ export const PLACEHOLDER = 'PLACEHOLDER'
 
 export const blank = (text: string): string => text.replace(/[^\n]/g, '')
 
+export const lineAt = (text: string, index: number): number => text.slice(0, index).split('\n').length
+
 /** Undoes what editors, chats and terminals add. */
 export function tidy(input: string): string {
   return input
@@ -21,18 +23,26 @@ const STATEMENT =
   /\{\{-? ?\/\*[\s\S]*?(?:\*\/ ?-?\}\}|$)|\{%.{0,200}?%\}|%\{.{0,200}?\}|<%(?!=).{0,200}?%>|\{\{-? *(?:if|else|end|range|with)\b.{0,200}?\}\}/g
 const EXPRESSION = /\{\{.{0,200}?\}\}|<%=.{0,200}?%>|\$\{[^{}\n]{0,200}\}/g
 const DEFAULT = /(?:^\$\{\w+:-?|\bdefault[ ("']+)(\d[\w.]*|no)[ )"'-]*\}+$/
+/** The variable in `${NAME:-4}`, `${?NAME}` or `{{ .Values.name | default 4 }}`. */
+const VARIABLE_NAME = /^\$\{\??(\w+)|(\w+) *\||(\w+)\W*$/
+/** A name that is given a number, in a script, in YAML or among a container's variables. */
+const ASSIGNED = /(?<![\w{])(\w+)["']?(?:[ \t]*[=:][ \t]*["']?\d|\s+value(?:From)?[ \t]*[=:])/g
 const ALONE = new RegExp(`^[ \\t]*${PLACEHOLDER}[ \\t]*$`, 'gm')
 
 /** Drops a template's statements, so that all of its branches count, and marks the values that it fills in. */
 export function withoutTemplates(text: string): string {
   const isHocon = text.includes('failure-detector')
+  const assigned = new Set(Array.from(withoutComments(text).matchAll(ASSIGNED), ([, name]) => name))
   return text
     .replace(STATEMENT, blank)
     .replace(EXPRESSION, (expression) => {
       const fallback = DEFAULT.exec(expression)?.[1]
-      if (fallback !== undefined) return `${PLACEHOLDER}~${fallback}`
+      // If the text sets the variable too, its default is not the value in use.
+      const isSet = assigned.has(VARIABLE_NAME.exec(expression)?.slice(1).find(Boolean) ?? '')
+      if (fallback !== undefined) return isSet ? PLACEHOLDER : `${PLACEHOLDER}~${fallback}`
       // HOCON may define the value itself.
-      return isHocon && expression.startsWith('$') ? expression : PLACEHOLDER
+      if (!isHocon || !expression.startsWith('$')) return PLACEHOLDER
+      return isSet ? expression.replace('?', '') : expression
     })
     .replace(ALONE, '')
 }

@@ -14,29 +14,26 @@ import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { enTimeout } from '../../locales/en/timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
-import { type Config, type ConfigError, type ConfigWarning, type FoundSetting, productName } from './read.ts'
-import { type Block, formatValue, writeConfig } from './write.ts'
+import type { FoundSetting } from './precedence.ts'
+import type { ConfigError, ConfigWarning } from './problems.ts'
+import { type Config, productName, readingOf } from './read.ts'
+import { type Block, formatValue, joinBlocks, writeConfig } from './write.ts'
 
 type AdviceMessages = ReturnType<typeof enTimeout> & Pick<Messages, 'controls' | 'format'>
 
 export function describeConfigError(error: ConfigError, { timeout: { errors } }: AdviceMessages): string {
+  if (error.code === 'too-long') return errors.tooLong(error.maximum)
+  if (!('line' in error)) return errors.text[error.code]
+  if (error.code === 'two-clusters') return errors.twoClusters(error.line, error.otherLine)
+  if (!('setting' in error)) return errors.atLine(error.line, errors.line[error.code])
   switch (error.code) {
-    case 'too-long':
-      return errors.tooLong(error.maximum)
-    case 'unknown-system':
-      return errors.unknownSystem
-    case 'log':
-    case 'nomad':
-    case 'scylla':
-    case 'sentinel':
-      return errors[error.code]
-    case 'alertmanager-file':
-      return errors.alertmanagerFile
-    case 'syntax':
-    case 'tabs':
-      return errors[error.code](error.line)
+    case 'conflict':
+      return errors.conflict(error.line, error.otherLine, error.setting.key)
+    case 'misspelt':
+      return errors.misspelt(error.line, error.name, error.setting.key)
     case 'placeholder':
-      return errors.placeholder(error.line, error.setting.key)
+    case 'unread':
+      return errors[error.code](error.line, error.setting.key)
     default: {
       const { code, line, system, setting } = error
       const [minimum, maximum] = [setting.minimum, setting.maximum].map((one) =>
@@ -53,11 +50,8 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
   }
 }
 
-export function describeConfigWarning(warning: ConfigWarning, messages: AdviceMessages): string {
-  const { timeout } = messages
-  if (warning.code === 'overruled') return describeConfigError({ code: warning.guess }, messages)
+export function describeConfigWarning(warning: ConfigWarning, { timeout }: AdviceMessages): string {
   if (warning.code === 'outside') return timeout.warnings.outside(warning.line, warning.wrapper)
-  if ('name' in warning) return timeout.warnings.misspelt(warning.line, warning.name, warning.setting.key)
   return timeout.warnings[warning.code](warning.line, 'setting' in warning ? warning.setting.key : '')
 }
 
@@ -211,7 +205,7 @@ export function describeAdvice(
   ]
   const defaults = defaultSettings(current.system, registry)
   const blocks = writeConfig(current.system, recommended.settings, current.settings, defaults, config)
-  const found = config?.systems.find(({ system }) => system === current.system)?.found
+  const found = config && readingOf(config, current.system)?.found
   const changed = changedSettings(current.system, current.settings, recommended.settings)
   const isAssumed = found?.length === 0 && Object.keys(question.settings).length === 0
   const placement = describePlacement(blocks, changed, found ?? [], messages)
@@ -222,7 +216,7 @@ export function describeAdvice(
     labels: figureLabels(advice, messages),
     columns,
     notes,
-    configuration: blocks.map(({ text }) => text).join('\n\n'),
+    configuration: joinBlocks(blocks),
     placement: mayMissChart ? [...placement, timeout.inLokiChart] : placement,
   }
 }

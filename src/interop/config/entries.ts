@@ -192,6 +192,8 @@ function tokenize(text: string): readonly Token[] {
 }
 
 const isWord = (token?: Token): boolean => token !== undefined && !/^[{}[\]=:,\n]$/.test(token.text)
+/** On a command line, a value ends before the next flag or a line's continuation. */
+const isValue = (token?: Token): boolean => isWord(token) && !/^(--|\\$)/.test(token?.text ?? '')
 const unquote = ({ text }: Token): string =>
   text.startsWith('<<')
     ? text.replace(/^<<-?\w+|\n[ \t]*\w+$/g, '')
@@ -217,6 +219,7 @@ export function parseBlocks(text: string): Parsed {
   const entries: Entry[] = []
   const open: string[] = []
   let key = ''
+  let firstWord = ''
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at] as Token
     const path = join(open.at(-1) ?? '', key).replace(/\.$/, '')
@@ -226,8 +229,11 @@ export function parseBlocks(text: string): Parsed {
       if (isContinued && /^[\n}]?$/.test(tokens[at + 1]?.text ?? ''))
         entries.push(entryAt(path, unquote(token), token.line))
       const name = token.text.startsWith('"') ? quoteIfNeeded(unquote(token)) : unquote(token)
+      if (!isContinued) firstWord = name
+      // A path may be printed, so it leaves out a command's arguments, which may be passwords.
+      const parent = key.endsWith('.') || name.startsWith('.') ? key : firstWord
       key = isContinued
-        ? join(key, name)
+        ? join(parent, name)
             .replace(/\.{2,}/g, '.')
             .slice(-200)
         : name
@@ -243,7 +249,7 @@ export function parseBlocks(text: string): Parsed {
       }
       const words: string[] = []
       // HOCON's values may have spaces, as in `3 s`, while HCL allows the next assignment on the same line.
-      while (isWord(tokens[at + 1]) && !/^[={]$/.test(tokens[at + 2]?.text ?? ''))
+      while (isValue(tokens[at + 1]) && !/^[={]$/.test(tokens[at + 2]?.text ?? ''))
         words.push(unquote(tokens[++at] as Token))
       entries.push(entryAt(path, words.join(' '), token.line))
       key = ''
@@ -258,10 +264,10 @@ export function parseBlocks(text: string): Parsed {
 /** A substitution, perhaps followed by a unit. */
 const SUBSTITUTION = /^\$\{(\?)?([^}]+)\}( \w+)?$/
 
-/** Resolves HOCON's `${path}`. An unresolved `${?NAME}` has the earlier value as its default. */
+/** Resolves HOCON's `${path}` of a plain value. An unresolved `${?NAME}` has the earlier value as its default. */
 function substitute(entries: readonly Entry[]): readonly Entry[] {
   const values = new Map(
-    entries.filter(({ text }) => !text.startsWith('${')).map((one) => [one.path, one.text]),
+    entries.filter(({ text }) => text !== '' && !text.startsWith('${')).map((one) => [one.path, one.text]),
   )
   return entries.flatMap((entry) => {
     const [, isOptional, path, unit = ''] = SUBSTITUTION.exec(entry.text) ?? []

@@ -56,8 +56,8 @@ export function formsOf(
       source.entries.findLast((one) => isEntryOf(system, { key }, one)) ??
       findByName(system, { key }, source.code).at(-1)
     const form = entry && formOf(system, key, entry, source)
-    // Only a few of Cassandra's settings have a flag.
-    if (system.id === 'cassandra' && form?.kind === 'argument') continue
+    // Only a few of Cassandra's and Tempo's settings have a flag.
+    if (['cassandra', 'tempo'].includes(system.id) && form?.kind === 'argument') continue
     // A chart's own place is better than its template, or than the flags of one of its components.
     if (form && !(chartPath && form.within)) known.set(key, form)
   }

@@ -19,7 +19,7 @@ const MAX_EMBEDDING = 3
 /** HOCON's `billing: ${common} { … }`, which YAML would read as a string. */
 const INHERITING_BLOCK = new RegExp(String.raw`^[\w.-]+:(?: \$\{[^}\n]*\}| ${PLACEHOLDER})+ ?\{`)
 const NOTHING: Parsed = { entries: [], errorLine: null }
-const YAML_START = /^(---|- |["']?[\w./-]+["']?:(\s|$))/
+export const YAML_START = /^(---|- |["']?[\w./-]+["']?:(\s|$))/
 
 /** Parses `text`, which is `original` without its templates. */
 export function parseConfig(text: string, original: string): Parsed {

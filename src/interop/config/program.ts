@@ -61,6 +61,11 @@ export function withoutProgram(text: string): string {
   return hocon === '' || SETTINGS.test(withoutComments(program)) ? text : hocon
 }
 
+/** Whether several strings of a program name the key. Only the program knows which of them is the fallback. */
+export function isSpreadOverStrings(key: string, text: string): boolean {
+  return PROGRAM.test(text) && concatenationsIn(text).filter(({ value }) => value.includes(key)).length > 1
+}
+
 const count = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0
 
 function concatenationsIn(text: string): SourceString[] {

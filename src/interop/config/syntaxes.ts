@@ -1,5 +1,6 @@
 /** Where each system's settings are written: in a block of its file, or under a full name anywhere. */
 import type { Setting, System } from '../../experiments/advisor/systems.ts'
+import { lineAt } from './clean.ts'
 import type { Entry } from './entries.ts'
 
 interface Syntax {
@@ -13,6 +14,14 @@ interface Syntax {
   readonly neighbours?: readonly string[]
 }
 
+const LOKI: Syntax = {
+  // Loki's Helm chart has memberlistConfig and extraMemberlistConfig.
+  parent: /(^|memberlist(_?config)?\.)$/i,
+  prefix: 'memberlist.',
+  neighbours: ['join_members', 'cluster_label', 'bind_port', 'bind_addr', 'join'],
+  marker: /memberlist(Config)?"?:|\b(join_members|memberlist\.join|schema_?config|auth_enabled)/i,
+}
+
 /** By the systems' ids. A bare key, as in an excerpt, belongs to every system that has it. */
 const SYNTAXES: Readonly<Record<string, Syntax>> = {
   consul: {
@@ -22,13 +31,8 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
       /\b(gossip_lan|retry_join|bootstrap_?[eE]xpect|gossipEncryption|ui_config|client_addr|data_dir|datacenter(":|\s*=)|encrypt"?\s*[=:])/,
   },
   'consul-wan': { parent: /(^|\.)gossip_wan\.$/, prefix: 'gossip_wan.', marker: /\bgossip_wan\b/ },
-  loki: {
-    // Loki's Helm chart has memberlistConfig and extraMemberlistConfig.
-    parent: /(^|memberlist(_?config)?\.)$/i,
-    prefix: 'memberlist.',
-    neighbours: ['join_members', 'cluster_label', 'bind_port', 'bind_addr', 'join'],
-    marker: /memberlist(Config)?"?:|\b(join_members|memberlist\.join|schema_?config|auth_enabled)/i,
-  },
+  loki: LOKI,
+  tempo: LOKI,
   alertmanager: {
     parent: /((^|\.)(extraArgs|args)\.|alertmanager[._])cluster\.$/,
     prefix: 'cluster.',
@@ -89,6 +93,8 @@ const SEPARATORS = [
 ].map(({ source }) => source)
 /** HOCON allows a space before the unit. */
 const VALUE = /[^\s"'\],;\\}]+(?: (?:[mnu]?s|[mhd]|milli\w*|seconds?|minutes?)\b)?/.source
+/** The rest of `5 * 1000`, `15,000` or `15 000`. With it, the value is refused instead of being cut short. */
+const REST = /,\d+| \d{3}\b| +[-+*/] +[\w(]| +\*[\w(]/.source
 /** Finding a match's line takes a pass over the text. */
 const MAX_MATCHES = 10
 /** How far to look back for the start of a name, and for what precedes it. */
@@ -108,14 +114,18 @@ export function findByName({ id }: System, { key }: Pick<Setting, 'key'>, code: 
 /** Finds the values of all names that end in `path`, in any spelling. */
 export function findEnding(path: string, code: string): readonly Entry[] {
   const name = path.replace(/[._-]/g, '[._-]?')
-  const pattern = `(?<=^|[^a-z]|-D|\\\\n)${name}(?=["']?(${SEPARATORS.join('|')})["']?(${VALUE})?)`
-  return [...code.matchAll(new RegExp(pattern, 'gim'))]
-    .filter(([, , text]) => text !== undefined && !text.startsWith('${?'))
-    .slice(-MAX_MATCHES)
+  const pattern = `(?<=^|[^a-z]|-D|\\\\n)${name}(?=["']?(${SEPARATORS.join('|')})["']?(${VALUE}(?:${REST})?)?)`
+  const matches = [...code.matchAll(new RegExp(pattern, 'gim'))].filter(
+    ([, , text]) => text !== undefined && !text.startsWith('${?'),
+  )
+  // An earlier value that differs must not be lost.
+  const differing = matches.findLast(([, , text]) => text !== matches.at(-1)?.[2])
+  return matches
+    .filter((match, index) => match === differing || index >= matches.length - MAX_MATCHES)
     .map(({ 0: end, 1: separator = '', 2: text = '', index }) => {
       const preceding = code.slice(Math.max(0, index - LOOKBEHIND), index).replaceAll('\\n', '\n')
       const start = preceding.search(/[\w.-]*$/)
       const spelling = { before: preceding.slice(0, start), name: preceding.slice(start) + end, separator }
-      return { path, text, line: code.slice(0, index).split('\n').length, spelling }
+      return { path, text, line: lineAt(code, index), spelling }
     })
 }

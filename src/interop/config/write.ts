@@ -7,7 +7,8 @@ import {
   type System,
 } from '../../experiments/advisor/systems.ts'
 import type { Form } from './forms.ts'
-import { type Config, NO_CONFIG } from './read.ts'
+import { YAML_START } from './parse.ts'
+import { type Config, NO_CONFIG, readingOf } from './read.ts'
 import { wrap } from './wrappers.ts'
 
 /** Formats a value as the system's configuration has it, without quotes. */
@@ -37,11 +38,13 @@ export function writeConfig(
   defaults: Settings,
   config: Config = NO_CONFIG,
 ): readonly Block[] {
-  const { found = [], forms = {} } = config.systems.find((one) => one.system === system) ?? {}
+  const { found = [], forms = {} } = readingOf(config, system) ?? {}
   const changed = changedSettings(system, current, settings)
   const notable = [...changed, ...changedSettings(system, defaults, settings)]
   const main = system.timeoutParam ?? system.settings[0]?.param
-  const relevant = system.settings.filter((one) => notable.includes(one) || one.param === main)
+  // Without the defaults that are Tempo's own, its block would be read back with Loki's.
+  const always = [main, ...Object.keys(system.defaults ?? {})]
+  const relevant = system.settings.filter((one) => notable.includes(one) || always.includes(one.param))
   // A setting that stays must not be rounded, nor lose its variable.
   const unchanged = found.filter(({ setting, value }) => settings[setting.param] === value)
   const values = { ...settings }
@@ -63,6 +66,14 @@ export function writeConfig(
     return { text, keys: group.filter((one) => changed.includes(one)).map(({ key }) => key), within }
   })
   return changed.length > 0 ? blocks.filter(({ keys }) => keys.length > 0) : blocks
+}
+
+/** Joins the blocks into one text that can be read back. In YAML, each has to be a document of its own. */
+export function joinBlocks(blocks: readonly Block[]): string {
+  const texts = blocks.map(({ text }) => text)
+  const yaml = texts.filter((text) => YAML_START.test(text))
+  if (yaml.length === 0) return texts.join('\n\n')
+  return [...yaml, ...texts.filter((text) => !yaml.includes(text))].join('\n---\n')
 }
 
 function blockIdOf(form: Form): string {
@@ -112,6 +123,7 @@ function writeNative(
       return `${block} {\n${body}\n}`
     }
     case 'loki':
+    case 'tempo':
       return `memberlist:\n${lines((key, value) => `  ${key}: ${value}`)}`
     case 'alertmanager':
       return lines((key, value) => `--cluster.${key}=${value}`, ' \\\n')

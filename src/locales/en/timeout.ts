@@ -60,7 +60,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     realSystemAbout: 'Paste its configuration, and see whether other settings would do better.',
     paste: 'Your configuration (optional)',
     pasteHint:
-      'Consul HCL or JSON, Loki or Mimir YAML, Alertmanager flags, cassandra.yaml, redis.conf, Pekko or Akka HOCON. The text stays on this page; links hold only the settings listed here.',
+      'Consul HCL or JSON, Loki, Mimir or Tempo YAML, Alertmanager flags, cassandra.yaml, redis.conf, Pekko or Akka HOCON, memberlist in Go. The text stays on this page; links hold only the settings listed here.',
     reading: 'Reading the configuration …',
     system: 'System',
     settings: 'Current settings',
@@ -75,21 +75,52 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     errors: {
       tooLong: (maximum: number): string =>
         `The configuration is longer than ${number(maximum)} characters. Give only the part about gossip.`,
-      unknownSystem:
-        'This does not look like the configuration of a supported system. If it is one, name the system with --system, or under “System” on the page.',
-      log: 'This looks like a log, not a configuration. Read it with the command “gossip-playground logs”, or with “Replay a cluster’s logs” in the page’s menu.',
-      nomad:
-        'This looks like Nomad, whose gossip timing cannot be configured. Its clients do not gossip: their timeout is heartbeat_grace.',
-      scylla:
-        'This looks like ScyllaDB, whose detector is not simulated. It ignores phi_convict_threshold and waits for a fixed time: set failure_detector_timeout_in_ms above your longest pause.',
-      sentinel:
-        'This looks like Redis or Valkey without cluster mode, so cluster-node-timeout has no effect. Sentinel is not modelled: its timeout is down-after-milliseconds.',
-      alertmanagerFile:
-        'This looks like alertmanager.yml, which has no gossip settings. Give the command line with its --cluster flags.',
+      text: {
+        'unknown-system':
+          'This does not look like the configuration of a supported system. If it is one, name the system with --system, or under “System” on the page.',
+        log: 'This looks like a log, not a configuration. Read it with the command “gossip-playground logs”, or with “Replay a cluster’s logs” in the page’s menu.',
+        nomad:
+          'This looks like Nomad, whose gossip timing cannot be configured. Its clients do not gossip: their timeout is heartbeat_grace.',
+        scylla:
+          'This looks like ScyllaDB, whose detector is not simulated. It ignores phi_convict_threshold and waits for a fixed time: set failure_detector_timeout_in_ms above your longest pause.',
+        sentinel:
+          'This looks like Redis or Valkey without cluster mode, so cluster-node-timeout has no effect. Sentinel is not modelled: its timeout is down-after-milliseconds.',
+        'alertmanager-file':
+          'This looks like alertmanager.yml, which has no gossip settings. Give the command line with its --cluster flags.',
+        'serf-agent':
+          'This looks like the file of a Serf agent, whose only timing is its profile. For the lan profile, leave the text out and name Serf as the system.',
+        alloy: 'This looks like Grafana Alloy, whose clustering is not simulated.',
+        'no-profile':
+          'This Go code does not show which defaults it starts from. Add the line that calls DefaultLANConfig(), DefaultWANConfig() or DefaultLocalConfig().',
+      },
+      line: {
+        tabs: 'YAML cannot be indented with tabs. Use spaces.',
+        syntax: 'the syntax is not valid here.',
+        include:
+          'the included file may change the settings. Replace this line with that file’s contents, or delete it if the file has no gossip settings.',
+        detector:
+          'this selects a failure detector that is not modelled. To get advice for the default, φ accrual, delete the line.',
+        operator:
+          'this operator sets cluster-node-timeout itself, whatever spec.config says. Give the output of CONFIG GET cluster-node-timeout instead.',
+        'variable-block': 'this block of settings comes from a variable. Write out the settings in use.',
+        'loki-or-tempo':
+          'this setting may belong to Loki or to Tempo, whose defaults differ. Give the configuration of only one of them.',
+        'serf-profile':
+          'Serf is simulated only with the LAN profile. Start from DefaultLANConfig(), and assign the values in which your profile differs.',
+        'tcp-pings':
+          'the advisor does not simulate DisableTcpPings. To get advice with TCP pings, delete the line.',
+      },
+      atLine: (line: number, problem: string): string => `Line ${line}: ${problem}`,
+      conflict: (line: number, other: number, key: string): string =>
+        `${line === other ? `Line ${line} gives` : `Lines ${line} and ${other} give`} ${key} different values, and the text does not say which wins. Keep only the one in use.`,
+      twoClusters: (line: number, other: number): string =>
+        `Lines ${line} and ${other} start from different configurations, and the text does not say which is used. Keep only that one.`,
+      unread: (line: number, key: string): string =>
+        `Line ${line}: ${key} could not be read here. Write it with its value as the system’s own file has it, or delete the line if it is about something else.`,
+      misspelt: (line: number, name: string, key: string): string =>
+        `Line ${line}: ${name} was not read. Did you mean ${key}? Correct the name, or delete the line.`,
       placeholder: (line: number, key: string): string =>
         `Line ${line}: ${key} comes from a variable. Replace it with the value in use.`,
-      tabs: (line: number): string => `Line ${line}: YAML cannot be indented with tabs. Use spaces.`,
-      syntax: (line: number): string => `Line ${line}: the syntax is not valid here.`,
       badValue: (line: number, key: string, unit: keyof typeof EXPECTED): string =>
         `Line ${line}: ${key} must be ${EXPECTED[unit]}.`,
       outOfRange: (line: number, key: string, minimum: string, maximum: string): string =>
@@ -101,30 +132,20 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     warnings: {
       assumed: (_line: number, _key: string): string =>
         'The text has no known key, so it is read as the system that you chose. If it holds Helm values, check that the advice goes where your chart takes it, such as structuredConfig, extraConfig or extraArgs.',
-      detector: (line: number, _key: string): string =>
-        `Line ${line}: this selects a failure detector that is not modelled. The advice is for the default, φ accrual, and may not hold for yours.`,
-      include: (line: number, _key: string): string =>
-        `Line ${line}: the included file was not read. If it has any of these settings, put them in its place.`,
       tabs: (line: number, _key: string): string =>
         `Line ${line}: YAML cannot be indented with tabs. Use spaces, and check the settings that were recognised.`,
       syntax: (line: number, _key: string): string =>
         `Line ${line}: the syntax is not valid here. Check the settings that were recognised.`,
-      overridden: (line: number, key: string): string =>
-        `Line ${line}: this ${key} was not used, because the text also sets another value.`,
       default: (line: number, key: string): string =>
         `Line ${line}: ${key} comes from a variable, whose default was used.`,
       outside: (line: number, wrapper: string): string =>
         `Line ${line}: this setting is outside ${wrapper}. The advice is for ${wrapper}, with the top level as its fallback. If your application loads another block, give only that one.`,
-      operator: (line: number, _key: string): string =>
-        `Line ${line}: this operator may force cluster-node-timeout to 2000, whatever spec.config says. Check it with CONFIG GET cluster-node-timeout.`,
-      tempo: (line: number, _key: string): string =>
-        `Line ${line}: this looks like Tempo, but the defaults here are Loki’s. Add those of Tempo’s that you have not set: retransmit_factor 2, gossip_interval 1s and gossip_nodes 2.`,
+      overridden: (line: number, key: string): string =>
+        `Line ${line}: this ${key} has no effect, because another value in the text overrides it.`,
+      ignored: (line: number, key: string): string =>
+        `Line ${line}: this ${key} is outside cluster.failure-detector, so the cluster’s detector keeps its default.`,
       chart: (line: number, key: string): string =>
         `Line ${line}: this ${key} is ignored, because the Helm chart does not pass its block on.`,
-      misspelt: (line: number, name: string, key: string): string =>
-        `Line ${line}: ${name} was not read. Did you mean ${key}?`,
-      ignored: (line: number, key: string): string =>
-        `Line ${line}: this ${key} was not read as a gossip setting, so the default applies.`,
     },
     fields: {
       nodes: 'Nodes',

@@ -32,7 +32,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     realSystemAbout: '粘贴它的配置，看看其他设置是否更好。',
     paste: '你的配置（可选）',
     pasteHint:
-      '支持 Consul 的 HCL 或 JSON、Loki 或 Mimir 的 YAML、Alertmanager 的命令行参数、cassandra.yaml、redis.conf，以及 Pekko 或 Akka 的 HOCON。文本不会离开本页，链接中只含这里列出的设置。',
+      '支持 Consul 的 HCL 或 JSON、Loki、Mimir 或 Tempo 的 YAML、Alertmanager 的命令行参数、cassandra.yaml、redis.conf、Pekko 或 Akka 的 HOCON，以及 memberlist 的 Go 代码。文本不会离开本页，链接中只含这里列出的设置。',
     reading: '正在读取配置…',
     system: '系统',
     settings: '当前设置',
@@ -46,18 +46,48 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     isDefault: '默认',
     errors: {
       tooLong: (maximum) => `配置超过 ${number(maximum)} 个字符。请只提供与 Gossip 有关的部分。`,
-      unknownSystem: '这不像是受支持系统的配置。如果确实是，请用 --system 或页面上的“系统”指明是哪个系统。',
-      log: '这像是日志，而不是配置。请用 gossip-playground logs 命令，或页面菜单中的“回放集群日志”来读取。',
-      nomad:
-        '这像是 Nomad 的配置，它的 Gossip 时间参数不可配置。它的客户端不参与 Gossip，其超时由 heartbeat_grace 决定。',
-      scylla:
-        '这像是 ScyllaDB 的配置，它的故障检测器不在模拟范围内。它忽略 phi_convict_threshold，只等待固定的时间：请把 failure_detector_timeout_in_ms 设得比最长的暂停更长。',
-      sentinel:
-        '这像是未启用集群模式的 Redis 或 Valkey，cluster-node-timeout 对它无效。Sentinel 不在模拟范围内，其超时由 down-after-milliseconds 决定。',
-      alertmanagerFile: '这像是 alertmanager.yml，其中没有 Gossip 设置。请提供带 --cluster 参数的命令行。',
+      text: {
+        'unknown-system':
+          '这不像是受支持系统的配置。如果确实是，请用 --system 或页面上的“系统”指明是哪个系统。',
+        log: '这像是日志，而不是配置。请用 gossip-playground logs 命令，或页面菜单中的“回放集群日志”来读取。',
+        nomad:
+          '这像是 Nomad 的配置，它的 Gossip 时间参数不可配置。它的客户端不参与 Gossip，其超时由 heartbeat_grace 决定。',
+        scylla:
+          '这像是 ScyllaDB 的配置，它的故障检测器不在模拟范围内。它忽略 phi_convict_threshold，只等待固定的时间：请把 failure_detector_timeout_in_ms 设得比最长的暂停更长。',
+        sentinel:
+          '这像是未启用集群模式的 Redis 或 Valkey，cluster-node-timeout 对它无效。Sentinel 不在模拟范围内，其超时由 down-after-milliseconds 决定。',
+        'alertmanager-file':
+          '这像是 alertmanager.yml，其中没有 Gossip 设置。请提供带 --cluster 参数的命令行。',
+        'serf-agent':
+          '这像是 Serf agent 的配置，它的时间参数只由 profile 决定。如果 profile 是 lan，请不要提供文本，直接把系统指定为 Serf。',
+        alloy: '这像是 Grafana Alloy 的配置，它的集群机制不在模拟范围内。',
+        'no-profile':
+          '这段 Go 代码没有表明它基于哪组默认值。请补上调用 DefaultLANConfig()、DefaultWANConfig() 或 DefaultLocalConfig() 的那一行。',
+      },
+      line: {
+        tabs: 'YAML 不能用制表符缩进，请改用空格。',
+        syntax: '语法有误。',
+        include:
+          '被包含的文件可能改变这些设置。请用该文件的内容替换此行；如果其中没有 Gossip 设置，请删除此行。',
+        detector: '此处选用的故障检测器不在模拟范围内。如需针对默认的 φ 累积检测器的建议，请删除此行。',
+        operator:
+          '无论 spec.config 如何设置，此 Operator 都会自行设定 cluster-node-timeout。请改为提供 CONFIG GET cluster-node-timeout 的输出。',
+        'variable-block': '这个配置块取自变量。请写出实际使用的设置。',
+        'loki-or-tempo':
+          '此设置可能属于 Loki，也可能属于 Tempo，而两者的默认值不同。请只提供其中一个的配置。',
+        'serf-profile': 'Serf 只能按 LAN 的默认值模拟。请改用 DefaultLANConfig()，再逐项写出与之不同的值。',
+        'tcp-pings': 'DisableTcpPings 不在模拟范围内。如需启用 TCP 探测时的建议，请删除此行。',
+      },
+      atLine: (line, problem) => `第 ${line} 行：${problem}`,
+      conflict: (line, other, key) =>
+        `第 ${line} 行${line === other ? '' : `和第 ${other} 行`}为 ${key} 设置了不同的值，而文本没有表明哪个生效。请只保留实际使用的值。`,
+      twoClusters: (line, other) =>
+        `第 ${line} 行和第 ${other} 行分属不同的配置，而文本没有表明使用哪一个。请只保留实际使用的配置。`,
+      unread: (line, key) =>
+        `第 ${line} 行：无法读取此处的 ${key}。请按该系统配置文件的写法写出它的值；如果此行与 Gossip 无关，请删除。`,
+      misspelt: (line, name, key) =>
+        `第 ${line} 行：未读取 ${name}。是否应为 ${key}？请更正名称，或删除此行。`,
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,
-      tabs: (line) => `第 ${line} 行：YAML 不能用制表符缩进，请改用空格。`,
-      syntax: (line) => `第 ${line} 行：语法有误。`,
       badValue: (line, key, unit) => `第 ${line} 行：${key} 必须是${EXPECTED[unit]}。`,
       outOfRange: (line, key, minimum, maximum) =>
         `第 ${line} 行：${key} 必须在 ${minimum} 到 ${maximum} 之间。`,
@@ -68,22 +98,15 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     warnings: {
       assumed: () =>
         '文本中没有已知的配置项，因此按你选择的系统读取。如果这是 Helm values，请确认建议的设置写在 chart 会读取的位置，例如 structuredConfig、extraConfig 或 extraArgs。',
-      detector: (line) =>
-        `第 ${line} 行：此处选用的故障检测器不在模拟范围内。建议针对默认的 φ 累积检测器，未必适用于你的检测器。`,
-      include: (line) => `第 ${line} 行：未读取被包含的文件。如果其中有这些设置，请写在此处。`,
       tabs: (line) => `第 ${line} 行：YAML 不能用制表符缩进。请改用空格，并核对识别出的设置。`,
       syntax: (line) => `第 ${line} 行：语法有误。请核对识别出的设置。`,
-      overridden: (line, key) => `第 ${line} 行：文本中还设置了另一个值，因此未采用此处的 ${key}。`,
       default: (line, key) => `第 ${line} 行：${key} 取自变量，已采用该变量的默认值。`,
       outside: (line, wrapper) =>
         `第 ${line} 行：此设置不在 ${wrapper} 内。建议针对 ${wrapper}，其中未设置的值取自顶层。如果应用加载的是另一个配置块，请只提供那一块。`,
-      operator: (line) =>
-        `第 ${line} 行：无论 spec.config 如何设置，此 Operator 都可能把 cluster-node-timeout 固定为 2000。请用 CONFIG GET cluster-node-timeout 核对。`,
-      tempo: (line) =>
-        `第 ${line} 行：这像是 Tempo 的配置，但这里用的是 Loki 的默认值。请为未设置的项补上 Tempo 的默认值：retransmit_factor 为 2，gossip_interval 为 1s，gossip_nodes 为 2。`,
+      overridden: (line, key) => `第 ${line} 行：此处的 ${key} 被文本中的另一个值覆盖，因此不生效。`,
+      ignored: (line, key) =>
+        `第 ${line} 行：此处的 ${key} 不在 cluster.failure-detector 内，因此集群的检测器仍使用默认值。`,
       chart: (line, key) => `第 ${line} 行：Helm chart 不会传递这个配置块，因此此处的 ${key} 被忽略。`,
-      misspelt: (line, name, key) => `第 ${line} 行：未读取 ${name}。是否应为 ${key}？`,
-      ignored: (line, key) => `第 ${line} 行：此处的 ${key} 未被识别为 Gossip 设置，因此使用默认值。`,
     },
     fields: {
       nodes: '节点数',

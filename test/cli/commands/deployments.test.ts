@@ -48,22 +48,19 @@ test.each([
   expect(await advise(text)).toMatchObject({ code })
 })
 
-slowTest('Tempo gets a note until its own defaults are written out', async () => {
-  const tempo = 'storage:\n  trace:\n    backend: s3\nmemberlist:\n  gossip_nodes: 2\n'
-  expect((await advise(tempo)).stderr).toContain('Line 1: this looks like Tempo')
-  expect((await advise(`${tempo}  retransmit_factor: 2\n  gossip_interval: 1s`)).stderr).toBe('')
-  const umbrella = 'loki:\n  extraMemberlistConfig:\n    gossip_nodes: 2\ntempo:\n  enabled: false'
-  expect((await advise(umbrella)).stderr).toBe('')
-  expect((await advise('tracing:\n  endpoint: tempo:4317\nmemberlist:\n  gossip_nodes: 2')).stderr).toBe('')
-})
-
 test('the default is only assumed for an operator’s resource', async () => {
-  expect(await advise(input('valkey-operator.yaml'))).toMatchObject({
+  expect(await advise(input('valkey-operator.yaml').replace('valkey.io/', 'example.test/'))).toMatchObject({
     system: 'redis',
     sentence: expect.stringMatching(
       /^No timeout or gossip setting was found, so the defaults are assumed. An operator/,
     ),
-    stderr: expect.stringContaining('may force cluster-node-timeout to 2000'),
+  })
+})
+
+test('Valkey’s own operator is refused, because it sets another timeout than the default', async () => {
+  expect(await advise(input('valkey-operator.yaml'))).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/Line 1: this operator sets cluster-node-timeout itself.*CONFIG GET/),
   })
 })
 

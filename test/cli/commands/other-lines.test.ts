@@ -94,11 +94,14 @@ test('settings in two places are not read as one block', () => {
   const nested = input('wrapped.conf')
   const top = 'pekko.cluster.failure-detector.acceptable-heartbeat-pause = 9 s\n'
   const sibling = 'billing.pekko.cluster.failure-detector.threshold = 12\n'
-  for (const text of [nested + top, top + nested, sibling + nested])
-    expect(readConfig(text)).toMatchObject({
-      systems: [{ found: [{ value: 3000 }] }],
-      warnings: [{ code: 'outside', wrapper: 'orders-cluster' }],
-    })
+  for (const text of [nested + top, top + nested])
+    expect(readConfig(text).errors).toMatchObject([{ code: 'conflict' }])
+  expect(readConfig(sibling + nested).errors).toMatchObject([{ code: 'two-clusters' }])
+  expect(readConfig(sibling.replace('billing.', '') + nested)).toMatchObject({
+    errors: [],
+    systems: [{ found: [{ value: 12 }, { value: 3000 }] }],
+    warnings: [{ code: 'outside', wrapper: 'orders-cluster' }],
+  })
 })
 
 test.each([

@@ -113,8 +113,11 @@ describe('a detector that is not modelled', () => {
   const KEY = 'cluster.failure-detector.implementation-class'
   const [PHI, DEADLINE] = ['akka.remote.PhiAccrualFailureDetector', 'akka.remote.DeadlineFailureDetector']
 
-  slowTest('gets a note with the advice', async () => {
-    const { stderr } = await cli('advise - --nodes 3 --trials 1 --jobs 1', { stdin: input('deadline.conf') })
+  test('stops the advice', async () => {
+    const { code, stderr } = await cli('advise - --nodes 3 --trials 1 --jobs 1', {
+      stdin: input('deadline.conf'),
+    })
+    expect(code).toBe(2)
     expect(stderr).toContain('Line 6: this selects a failure detector that is not modelled.')
   })
 
@@ -126,10 +129,10 @@ describe('a detector that is not modelled', () => {
     [`akka.${KEY} = "Akka.Remote.PhiAccrualFailureDetector, Akka.Remote"`, []],
     [`pekko.${KEY} = "org.apache.pekko.remote.PhiAccrualFailureDetector"`, []],
     [`akka.remote.transport-failure-detector.implementation-class = "${DEADLINE}"`, []],
-  ])('in %j is noted at the lines %j', (text, lines) => {
+  ])('in %j is refused at the lines %j', (text, lines) => {
     const { errors, warnings } = readConfig(text)
-    expect(errors).toEqual([])
-    expect(warnings).toEqual(lines.map((line) => ({ code: 'detector', line })))
+    expect(warnings).toEqual([])
+    expect(errors).toEqual(lines.map((line) => ({ code: 'detector', line })))
   })
 })
 

@@ -565,13 +565,12 @@ slowTest('the command prints the same answer as text and as JSON', async () => {
   expect(text.stdout + json.stdout).not.toContain('hunter2')
 })
 
-slowTest('the command says what it could not take at face value', async () => {
+slowTest('the command says which value is overridden', async () => {
   const stdin = 'include common.conf\ncluster-node-timeout 2000\ncluster-node-timeout 1000'
   const { code, stderr } = await cli('advise - --nodes 3 --trials 1 --pause-ms 0', { stdin })
   expect([code, ...stderr.split('\n')]).toEqual([
     0,
-    expect.stringMatching(/^note: Line 1: the included file was not read/),
-    expect.stringMatching(/^note: Line 2: this cluster-node-timeout was not used/),
+    expect.stringMatching(/^note: Line 2: this cluster-node-timeout has no effect/),
   ])
 })
 

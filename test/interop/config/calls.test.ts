@@ -3,9 +3,7 @@ import { packConfig, unpackConfig } from '../../../src/interop/config/page/calls
 import { readConfig } from '../../../src/interop/config/read.ts'
 
 test('a configuration returns from its worker whole, with the page’s own systems and settings', () => {
-  const config = readConfig(
-    'gossip_lan {\n suspicion_mult = 3\n suspicion_mult = 5\n}\ngossip_wan {\n probe_interval = "soon"\n}',
-  )
+  const config = readConfig('gossip_lan {\n suspicion_mult = 3\n}\ngossip_wan {\n probe_interval = "soon"\n}')
   const copy = unpackConfig(packConfig(config))
   expect(copy).toEqual(config)
   expect(copy.systems.map(({ system }) => system.id)).toEqual(['consul', 'consul-wan'])

@@ -159,11 +159,11 @@ test.each([
   ['alertmanager', 'route:\n  receiver: team', 'alertmanager-file'],
   ['cassandra', 'developer_mode: true', 'scylla'],
   ['consul', 'client {\n  enabled = true\n}', 'nomad'],
-])('choosing %s overrides the guess about %j, which stays as a warning', (id, input, guess) => {
+  ['consul', '{"retry_join": ["a"], "profile": "wan"}', 'serf-agent'],
+  ['alertmanager', 'alloy run --cluster.enabled --cluster.advertise-address=a:1', 'alloy'],
+])('choosing %s does not let %j pass for it', (id, input, guess) => {
   expect(readConfig(input).errors).toEqual([{ code: guess }])
-  const { errors, systems, warnings } = readConfig(input, id)
-  expect([errors, systems.map(({ system }) => system.id)]).toEqual([[], [id]])
-  expect(warnings).toContainEqual({ code: 'overruled', line: 1, guess })
+  expect(readConfig(input, id)).toMatchObject({ systems: [], errors: [{ code: guess }] })
 })
 
 test('choosing another system does not let ScyllaDB’s settings pass as Cassandra’s', () => {

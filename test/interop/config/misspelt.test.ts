@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { describeConfigWarning } from '../../../src/interop/config/describe.ts'
+import { describeConfigError } from '../../../src/interop/config/describe.ts'
 import { packConfig, unpackConfig } from '../../../src/interop/config/page/calls.ts'
 import { readConfig } from '../../../src/interop/config/read.ts'
 import { createFormat } from '../../../src/locales/format.ts'
@@ -8,7 +8,7 @@ import { cli } from '../../support/cli.ts'
 
 const misspeltIn = (text) =>
   readConfig(text)
-    .warnings.filter(({ code }) => code === 'misspelt')
+    .errors.filter(({ code }) => code === 'misspelt')
     .map(({ line, name, setting }) => `${line} ${name} ${setting.key}`)
 
 test.each([
@@ -43,17 +43,17 @@ test.each([
 ])('names none in %j', (text) => expect(misspeltIn(text)).toEqual([]))
 
 test('the page gets the name from its worker, and says it in Chinese', () => {
-  const [warning] = unpackConfig(packConfig(readConfig('gossip_lan { gosip_nodes = 4 }'))).warnings
-  expect(describeConfigWarning(warning, zhTimeout(createFormat('zh')))).toMatch(/gosip_nodes.*gossip_nodes/)
+  const [error] = unpackConfig(packConfig(readConfig('gossip_lan { gosip_nodes = 4 }'))).errors
+  expect(describeConfigError(error, zhTimeout(createFormat('zh')))).toMatch(/gosip_nodes.*gossip_nodes/)
 })
 
-test.each([
-  ['cluster-enabled yes', 0],
-  ['port 6379', 2],
-])('after "%s", the command names it and exits with %i', async (first, code) => {
-  const stdin = `${first}\ncluster-node-timout 5000`
-  expect(await cli('advise - --nodes 3 --trials 1 --jobs 1 --json', { stdin })).toMatchObject({
-    code,
-    stderr: expect.stringContaining('cluster-node-timout was not read. Did you mean cluster-node-timeout?'),
-  })
-})
+test.each(['cluster-enabled yes', 'port 6379'])(
+  'after "%s", the command names it and stops',
+  async (first) => {
+    const stdin = `${first}\ncluster-node-timout 5000`
+    expect(await cli('advise - --nodes 3 --trials 1 --jobs 1 --json', { stdin })).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('cluster-node-timout was not read. Did you mean cluster-node-timeout?'),
+    })
+  },
+)

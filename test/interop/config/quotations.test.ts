@@ -143,11 +143,9 @@ test.each([
   expect(readConfig(inClass(program)).errors.map(({ code }) => code)).toEqual(['placeholder'])
 })
 
-test('a setting that a program gives outside its HOCON is reported as not read', () => {
-  const { warnings } = readConfig(
-    'let detector = "threshold = 12"\nlet hocon = "akka { cluster { " + detector',
-  )
-  expect(warnings.map(({ code, line }) => [code, line])).toEqual([['ignored', 1]])
+test('a setting that a program gives outside its HOCON is refused', () => {
+  const { errors } = readConfig('let detector = "threshold = 12"\nlet hocon = "akka { cluster { " + detector')
+  expect(errors.map(({ code, line }) => [code, line])).toEqual([['unread', 1]])
 })
 
 test('a file that is pasted beside a program is still read', () => {
@@ -160,9 +158,9 @@ test('a shell script’s variable is read, although the script has let and HOCON
   expect(readConfig(script).systems[0].found.map(({ value }) => value)).toEqual([12])
 })
 
-test('an include in another string is reported', () => {
-  const { warnings } = readConfig(`val base = """\ninclude "a.conf"\n"""\nval own = """${PLAIN}"""`)
-  expect(warnings).toEqual([{ code: 'include', line: 2 }])
+test('an include in another string is refused', () => {
+  const { errors } = readConfig(`val base = """\ninclude "a.conf"\n"""\nval own = """${PLAIN}"""`)
+  expect(errors).toEqual([{ code: 'include', line: 2 }])
 })
 
 test('a quoted class name is no wrapper', () => {
