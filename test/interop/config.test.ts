@@ -249,7 +249,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['akka.remote.watch-failure-detector.threshold = 12', 'akka; (ignored@1)'],
   [
     'fd { threshold = 12 }\nakka.cluster.failure-detector = ${fd}\nakka.cluster.failure-detector { heartbeat-interval = 2s }',
-    'akka heartbeat-interval=2000@3; variable-block@2; (ignored@1)',
+    'akka heartbeat-interval=2000@3; unread@1; variable-block@2',
   ],
   ['memberlist:\n\tgossip_nodes: 5', 'loki gossip_nodes=5@2; (tabs@2)'],
   // Files that have no gossip settings.

@@ -21,6 +21,9 @@ export function tidy(input: string): string {
 /** The statements of Jinja, Terraform, ERB and Go templates. The bounds keep an unclosed one from taking long. */
 const STATEMENT =
   /\{\{-? ?\/\*[\s\S]*?(?:\*\/ ?-?\}\}|$)|\{%.{0,200}?%\}|%\{.{0,200}?\}|<%(?!=).{0,200}?%>|\{\{-? *(?:if|else|end|range|with)\b.{0,200}?\}\}/g
+/** Two numbers with an `else` between them, which would otherwise run together. */
+const EITHER_NUMBER =
+  /["']?\d[\w.]{0,20}["']? *(?:\{\{|\{%|%\{|<%)[-~]? *(?:else|elif|elsif)\b[^{}%\n]{0,200}(?:\}\}|%\}|\}|%>) *["']?\d[\w.]{0,20}["']?/g
 const EXPRESSION = /\{\{.{0,200}?\}\}|<%=.{0,200}?%>|\$\{[^{}\n]{0,200}\}/g
 const DEFAULT = /(?:^\$\{\w+:-?|\bdefault[ ("']+)(\d[\w.]*|no)[ )"'-]*\}+$/
 /** The variable in `${NAME:-4}`, `${?NAME}` or `{{ .Values.name | default 4 }}`. */
@@ -34,6 +37,7 @@ export function withoutTemplates(text: string): string {
   const isHocon = text.includes('failure-detector')
   const assigned = new Set(Array.from(withoutComments(text).matchAll(ASSIGNED), ([, name]) => name))
   return text
+    .replace(EITHER_NUMBER, PLACEHOLDER)
     .replace(STATEMENT, blank)
     .replace(EXPRESSION, (expression) => {
       const fallback = DEFAULT.exec(expression)?.[1]

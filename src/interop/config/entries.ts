@@ -224,10 +224,11 @@ export function parseBlocks(text: string): Parsed {
     const token = tokens[at] as Token
     const path = join(open.at(-1) ?? '', key).replace(/\.$/, '')
     if (isWord(token)) {
-      const isContinued = key !== '' && tokens[at - 1]?.text !== '\n'
-      // A forgotten `=` must not hide the setting.
+      // A flag starts a new key.
+      const isContinued = key !== '' && tokens[at - 1]?.text !== '\n' && !/^--?[a-z]/i.test(token.text)
+      // A forgotten `=` must not hide the setting. A quoted file is an argument, and the word before it is no key.
       if (isContinued && /^[\n}]?$/.test(tokens[at + 1]?.text ?? ''))
-        entries.push(entryAt(path, unquote(token), token.line))
+        entries.push(entryAt(token.text.includes('{') ? firstWord : path, unquote(token), token.line))
       const name = token.text.startsWith('"') ? quoteIfNeeded(unquote(token)) : unquote(token)
       if (!isContinued) firstWord = name
       // A path may be printed, so it leaves out a command's arguments, which may be passwords.

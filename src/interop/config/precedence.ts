@@ -26,9 +26,12 @@ export interface FoundSetting {
   readonly isVariable: boolean
 }
 
-/** The start or end of a pasted file, a YAML document or string, a heredoc, or a branch of a template or a script. */
+/**
+ * The start or end of a pasted file, a YAML document or string, a heredoc, or a branch of a template or a script.
+ * Where several redis.conf follow each other, each has a `port`.
+ */
 const BOUNDARY =
-  /^\s*(```|\$ |==> |---|#+ *\S+\.(conf|ya?ml)\W*$|(else|elif|fi)\b)|[|>][-+]?\s*$|<<|\{%|%\{|<%(?!=)|\{\{-? *(if|else|end)\b/
+  /^\s*(```|\$ |==> |---|port \d|#+ \S{1,200}\.(conf|ya?ml)\W*$|(else|elif|fi)\b)|[|>][-+]?\s*$|<<|\{%|%\{|<%(?!=)|\{\{-? *(if|else|end)\b/
 
 /** Divides a text into parts that may belong to different files, and returns each line's part. */
 export function partsOf(input: string): readonly number[] {

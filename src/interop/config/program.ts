@@ -29,7 +29,7 @@ const SOURCE_TOKEN = new RegExp(
 /** A key such as `akka {` or `akka.loglevel =`, but not those words in a flag or a message. */
 const HOCON = /(^|[\n,{])[ \t]*(\w[\w.-]{0,200}\.)?(akka|pekko)(\.[\w.-]+)?\s*([={]|: *\{)/
 /** A block, or a setting of the failure detector with its value. */
-const SETTINGS = /\b(akka|pekko)\s*\{|failure[-_]detector[\w.-]{0,200}"?\s*[{=:,]/i
+const SETTINGS = /\b(akka|pekko)\s*\{|failure[-_]detector[\w.-]{0,200}"?\s*([{=:,]|->)/i
 
 /** In HOCON, a comma ends a value as a line break does. It leaves the lines' numbers as they are. */
 const LINE_BREAK = ' ,'

@@ -83,6 +83,8 @@ export function isEntryOf({ id }: System, { key }: Pick<Setting, 'key'>, { path 
 /** What may stand between a name and its value. */
 const SEPARATORS = [
   /[ \t]*[=:][ \t]*/,
+  // A pair in a map of Scala.
+  / *-> */,
   // The next item of a list.
   /,\s*|\s+- +/,
   // A pair of `name` and `value`, as in Kubernetes and Terraform.

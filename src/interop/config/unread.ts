@@ -20,6 +20,9 @@ function mentionOf(key: string, isAnySpelling: boolean): RegExp {
   return new RegExp(`${exact.source}|${words.join('[._-]?')}["']?[\\s=:(,]+["']?[\\w$]`, 'i')
 }
 
+/** HOCON's `${path}`, which may copy a block to the failure detector. */
+const SUBSTITUTED = /\$\{\??([\w.-]+)\}/g
+
 interface Mentions {
   readonly lines: readonly string[]
   readonly entries: readonly Entry[]
@@ -35,6 +38,9 @@ export function reportUnread(
   { errors, warnings }: Problems,
 ): void {
   const seen = new Set(written.map(({ setting }) => setting.key))
+  const inherited = new Set(Array.from(lines.join('\n').matchAll(SUBSTITUTED), ([, path]) => path))
+  const isInherited = ({ path }: Entry): boolean =>
+    path.split('.').some((_, index, keys) => inherited.has(keys.slice(0, index).join('.')))
   for (const system of systems)
     for (const setting of system.settings) {
       if (seen.has(setting.key)) continue
@@ -43,7 +49,7 @@ export function reportUnread(
       const named = lines.flatMap((text, index) => (mention.test(text) ? index + 1 : []))
       // In HOCON, the key means something else in another block, such as that of the remote watch's detector.
       const inBlocks = isAkkaOrPekko(system)
-        ? entries.filter(({ path }) => path.endsWith(`.${setting.key}`))
+        ? entries.filter(({ path }) => path.endsWith(`.${setting.key}`)).filter((one) => !isInherited(one))
         : []
       const explained = new Set(inBlocks.map(({ line }) => line))
       const unread = named.find((line) => !explained.has(line))

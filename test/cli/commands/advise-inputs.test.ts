@@ -71,12 +71,9 @@ test.each([
   })
 })
 
-test.each([
-  `docker run --password hunter2 -e CONSUL_LOCAL_CONFIG="{\\"gossip_lan\\": {\\"suspicion_mult\\": 6}}" consul`,
-  `consul agent -encrypt hunter2 -hcl="gossip_lan { suspicion_mult = 6 }"`,
-  'app --token hunter2 -Dshop.akka.cluster.failure-detector.threshold=12',
-])('a password on the command line %j is not printed', async (text) => {
-  const report = await advise(text)
-  expect(report.recognised).toHaveLength(1)
+slowTest('the place to edit is named without the command’s password', async () => {
+  const text = 'consul agent -encrypt hunter2 -hcl="gossip_lan { suspicion_mult = 2 }"'
+  const report = await advise(text, '--trials 6')
   expect(JSON.stringify(report)).not.toContain('hunter2')
+  expect(report.placement).toEqual([expect.stringContaining('Set suspicion_mult inside -hcl,')])
 })

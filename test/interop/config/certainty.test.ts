@@ -69,6 +69,8 @@ test.each([
     'data:\n  a.conf: |\n    cluster-node-timeout 5000\n  b.conf: |\n    cluster-node-timeout 9000',
     'conflict@3,5',
   ],
+  ['port 7000\ncluster-node-timeout 5000\nport 7001\ncluster-node-timeout 9000', 'conflict@2,4'],
+  [`val a = parseString("${PAUSE} = 3s")\nval b = parseMap(Map("${PAUSE}" -> "20s"))`, 'conflict@1,2'],
   ['REDIS_CLUSTER_NODE_TIMEOUT=5000\ncluster-node-timeout 9000', 'conflict@1,2'],
   [`--cluster-node-timeout 9000\n${'--cluster-node-timeout 5000\n'.repeat(11)}`, 'conflict@1,12'],
   ['a: --cluster-node-timeout $T\nb: --cluster-node-timeout 5000', 'placeholder@1'],
@@ -84,6 +86,9 @@ test.each([
   ['phi_convict_threshold: 10,5', 'bad-value@1'],
   ['cluster-node-timeout 500 * 60', 'bad-value@1'],
   ['gossip_lan {\n  suspicion_mult = var.mult\n}', 'placeholder@2'],
+  ['memberlist:\n  gossip_nodes: {% if a %}1{% else %}2{% endif %}', 'placeholder@2'],
+  ['--cluster.probe-interval={{ if .a }}"1s"{{ else }}"2s"{{ end }}', 'placeholder@1'],
+  ['base { failure-detector.threshold = 12 }\nakka.cluster = ${base}', 'unread@1'],
   ['T=9000\nredis-server --cluster-node-timeout ${T:-5000}', 'placeholder@2'],
   ['n: 6\nmemberlist:\n  gossip_nodes: {{ .Values.n | default 4 }}', 'placeholder@3'],
   [`export PAUSE=20s\n${PAUSE} = 3s\n${PAUSE} = \${?PAUSE}`, 'placeholder@3'],
@@ -117,6 +122,16 @@ test.each([
   ['gossip_interval = "1s"', 'consul 1000'],
   ['loki:\n  auth_enabled: false\nnginx: |\n  server {\n  }', 'loki'],
 ])('the product in %j is %s', (text, expected) => expect(outcome(text)).toBe(expected))
+
+test.each([
+  'docker run --password hunter2 -e CONFIG="gossip_lan { suspicion_mult = 6 }" consul',
+  'consul agent -encrypt hunter2 "-hcl=gossip_lan { suspicion_mult = 6 }"',
+  'consul agent -encrypt \\\n  hunter2 -hcl "gossip_lan { suspicion_mult = 6 }"',
+  `app --token hunter2 -Dshop.${PAUSE}=6s -Dshop.akka.cluster.failure-detector.threshold=12`,
+])('the password in %j does not leave the reader', (text) => {
+  expect(outcome(text)).toMatch(/^(consul 6|akka 12 6000)$/)
+  expect(JSON.stringify(readConfig(text))).not.toContain('hunter2')
+})
 
 /** Each form in which the advice can be written. */
 const FORMS = [
