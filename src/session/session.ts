@@ -226,7 +226,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   })
   const { cursor } = recorder
   for (const each of [store, viewState, cursor.store]) each.watch(announce)
-  const wanted = createReconciler({ store, viewState }, recorder, firstTick, after)
+  const wanted = createReconciler({ registry, store, viewState }, recorder, firstTick, after)
   const parts = { registry, loadRegistry, store, viewState, cursor, commands, wanted, reportError }
   const { openShared, ...sharing } = createShareCommands(parts, device, options.isOpening ?? false)
   const history = withIncidents(parts, createRunHistory(parts))

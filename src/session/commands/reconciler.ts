@@ -6,6 +6,7 @@
 import { err, type Result } from '../../sim/core/result.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { type Branch, pushUndoStep, type UndoStep, updateBranch } from '../branches.ts'
+import { comparisonScenario, readComparison } from '../comparison/comparison.ts'
 import type { Cursor } from '../player/cursor.ts'
 import type { PlayerState } from '../player/player-state.ts'
 import type { Recorder } from '../recording/recorder.ts'
@@ -76,7 +77,7 @@ export interface Wanted {
 
 /** Creates the wanted state of a run that opens at `firstTick`. Its nodes start after `after`. */
 export function createReconciler(
-  { store, viewState }: Pick<CommandContext, 'store' | 'viewState'>,
+  { registry, store, viewState }: Pick<CommandContext, 'registry' | 'store' | 'viewState'>,
   recorder: Recorder,
   firstTick: number,
   after: unknown,
@@ -91,6 +92,11 @@ export function createReconciler(
   const rollback = createRollback(snapshot, (change) => void wanted.set(change))
   const passes = createPasses(store, recorder, rollback)
   const { enqueue, caughtUp } = passes
+  /** A comparison is stored as changes to its own run, which another run may not accept. */
+  const breaksComparison = (scenario: Scenario): boolean => {
+    const comparison = readComparison(viewState.get().twin, scenario, registry)
+    return comparison !== null && !comparisonScenario(scenario, comparison, registry).ok
+  }
 
   const wanted: Wanted = {
     get scenario() {
@@ -162,6 +168,8 @@ export function createReconciler(
       if (transition === 'open') recorder.open(scenario, target, state)
       else store.set(state)
       if (twin !== undefined) viewState.set({ twin })
+      else if ((transition === 'open' || isOtherProtocol) && breaksComparison(scenario))
+        viewState.set({ twin: null })
       return caughtUp()
     },
     push(change, step) {

@@ -66,7 +66,8 @@ export function createVisitCommands(parts: CommandContext): VisitCommands {
       const isShown = current && sameScenario(wanted.scenario, read.value)
       const opening = { tick, isUndoable: true }
       if (!isShown && !openBranches(parts, [rootBranch(0, read.value)], 0, opening).ok) return false
-      if (!isShown && kind === 'failure') viewState.set({ twin: null })
+      // The comparison belongs to the run that was left.
+      if (!isShown) viewState.set({ twin: null })
       departures.get(key)?.visited.push(read.value)
     } else if (kind !== 'lesson') home = null
     const now = store.get()
