@@ -1,5 +1,6 @@
 /** What the `logs` command prints, as text and as JSON. */
 import { createDescriber, type Describer, describeInversion, type Note } from '../interop/logs/describe.ts'
+import { skippedFiles } from '../interop/logs/errors.ts'
 import type { Diagnosis } from '../interop/logs/findings/findings.ts'
 import { longestFew, longestOf, type Row, tableOf } from '../interop/logs/findings/outage-rows.ts'
 import {
@@ -123,6 +124,7 @@ export function reportOf(result: Result): object {
       LOG_SYSTEMS[incident.system].family === 'redis'
         ? Object.fromEntries(redisHostNames(logs.writers))
         : undefined,
+    skippedFiles: skippedFiles(logs.files),
     advice: describe.advice(findings),
     assumedDateOrder: summary.assumedDateOrder,
   }
@@ -200,7 +202,9 @@ function headerOf({
   const { labels, fewestMembers } = unmatchedHosts(incident)
   const guesses = open.flatMap(({ id, inferred }) => (inferred === undefined ? [] : `${id} is ${inferred}`))
   const untimed = files.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
+  const skipped = skippedFiles(files)
   const notes = [
+    ...(skipped.length > 0 ? [messages.logFindings.skipped(skipped)] : []),
     ...pools
       .filter((pool) => pool !== system)
       .map((pool) => `The logs also cover ${poolName(pool, files)}: add --pool ${pool}.`),

@@ -92,7 +92,15 @@ async function run(args: readonly string[], options: Options, context: Context):
     // A known system that logged no change may simply be healthy, which is no error.
     if (error.code !== 'no-events' || error.system === undefined) throw new CliError(text)
     const otherLines = quotes.map(quoteReport)
-    const report = { events: [], outages: [], findings: [], facts: [], note: sentence, otherLines }
+    const report = {
+      events: [],
+      outages: [],
+      findings: [],
+      facts: [],
+      note: sentence,
+      otherLines,
+      skippedFiles: error.skipped,
+    }
     return context.stdout(`${options.json ? JSON.stringify(report) : text}\n`)
   }
   const logs = read.value

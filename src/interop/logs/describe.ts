@@ -188,7 +188,8 @@ export function describeInversion(
   return logFindings.inversion(writerOf(effect), writerOf(cause), earlyMs)
 }
 
-export function describeRefusal(refusal: LogRefusal, { logFindings: { errors } }: Messages): string {
+export function describeRefusal(refusal: LogRefusal, { logFindings }: Messages): string {
+  const { errors } = logFindings
   switch (refusal.code) {
     case 'too-large':
     case 'too-many-members':
@@ -199,9 +200,9 @@ export function describeRefusal(refusal: LogRefusal, { logFindings: { errors } }
     case 'no-times':
       return errors[refusal.code](refusal.lines)
     case 'no-events': {
-      if (refusal.system === undefined) return errors.unknownSystem
-      const { name, logLevel } = LOG_SYSTEMS[refusal.system]
-      return errors[refusal.code](name, logLevel)
+      const system = refusal.system && LOG_SYSTEMS[refusal.system]
+      const reason = system ? errors[refusal.code](system.name, system.logLevel) : errors.unknownSystem
+      return refusal.skipped.length > 0 ? `${logFindings.skipped(refusal.skipped)} ${reason}` : reason
     }
     default:
       return errors[refusal.code](refusal.file)

@@ -19,7 +19,12 @@ export type LogRefusal =
   | { readonly code: 'not-text' | 'archive' | 'damaged-gzip'; readonly file: string }
   | { readonly code: 'no-times'; readonly lines: number }
   /** `system` is set if other lines show which system wrote the logs. */
-  | { readonly code: 'no-events'; readonly system?: LoggedSystem }
+  | { readonly code: 'no-events'; readonly system?: LoggedSystem; readonly skipped: readonly string[] }
+
+/** The names of the files that have no log line. */
+export const skippedFiles = (
+  files: readonly { readonly name: string; readonly isSkipped?: true }[],
+): string[] => files.filter(({ isSkipped }) => isSkipped).map(({ name }) => name)
 
 /** Stops the reading. `readLogs` returns its refusal as a value. */
 export class LogError extends Error {

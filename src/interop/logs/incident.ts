@@ -15,6 +15,7 @@ import {
 } from './members/identify.ts'
 import { LOG_SYSTEMS } from './parsing/systems.ts'
 import type { Logs } from './read.ts'
+import { storedLine } from './text/lines.ts'
 import { type Inversion, inversionsOf } from './time/inversions.ts'
 import { completeTime, type DateOrder, missingParts, type TimePart } from './time/time.ts'
 
@@ -210,7 +211,8 @@ export function buildIncident(
     usedLines: total('usedLines'),
     ignoredLines: total('lines') - total('usedLines'),
     assumedDateOrder: logs.assumedDateOrder,
-    hasAnonymousFile: family === 'redis' && logs.files.some(({ usedLines }) => usedLines === 0),
+    hasAnonymousFile:
+      family === 'redis' && logs.files.some(({ usedLines, isSkipped }) => usedLines === 0 && !isSkipped),
   }
   return { incident, summary, otherLines }
 }
@@ -223,7 +225,9 @@ function suppliedNames({ files, events, writers }: Logs): string[] {
   const withEvents = new Set(events.map(({ line }) => line.file))
   return [
     ...writers.map(({ name }) => name),
-    ...files.flatMap(({ name }) => (withEvents.has(name) ? [] : namesInFileName(name))),
+    ...files.flatMap(({ name, isSkipped }) =>
+      isSkipped || withEvents.has(name) ? [] : namesInFileName(name),
+    ),
   ]
 }
 
@@ -284,7 +288,12 @@ export function correctIncident(
 ): { incident: Incident; summary: Summary } {
   const idOf = (member: number): string => (saved.members[member] as LoggedMember).name
   const events = saved.events
-    .map((event) => ({ ...event, timeMs: event.timeMs + (offsetsMs?.get(idOf(event.observer)) ?? 0) }))
+    .map(({ line, ...event }) => ({
+      ...event,
+      timeMs: event.timeMs + (offsetsMs?.get(idOf(event.observer)) ?? 0),
+      // The file may have been written by another program, or before lines were masked.
+      ...(line && { line: { ...line, text: storedLine(line.text) } }),
+    }))
     .sort((a, b) => a.timeMs - b.timeMs)
   const members = saved.members.map(({ logStartMs, logEndMs, ...member }) =>
     [logStartMs, logEndMs]

@@ -9,7 +9,7 @@
 
 import { groupBy } from '../../sim/core/lists.ts'
 import type { LoggedSystem } from '../../sim/trace/incident.ts'
-import { LogError, type LogLimits, type LogRefusal, PAGE_LIMITS } from './errors.ts'
+import { LogError, type LogLimits, type LogRefusal, PAGE_LIMITS, skippedFiles } from './errors.ts'
 import { bestQuotes, type Quote } from './findings/quotes.ts'
 import { attribute, type LogEvent } from './members/attribute.ts'
 import type { NamedWriter } from './members/identify.ts'
@@ -17,10 +17,11 @@ import { withOwnRefutations } from './members/own-refutations.ts'
 import { withoutFalsePauses } from './parsing/cassandra-pauses.ts'
 import { isFact } from './parsing/messages.ts'
 import { createLineSampler, type OtherLine } from './parsing/other-lines.ts'
-import type { LogRecord } from './parsing/parse.ts'
+import { type LogRecord, mayHaveMessage } from './parsing/parse.ts'
 import { mostSpecific, productOf, systemOf } from './parsing/systems.ts'
 import { createTableReader } from './parsing/table.ts'
-import { createEntryReader, type Entry } from './text/entries.ts'
+import { createKeyMasker } from './text/credentials.ts'
+import { createEntryReader, type Entry, isLogLine } from './text/entries.ts'
 import { isStream, writersOfStreams } from './text/labels.ts'
 import { detach, type LogFile, MAX_STORED_LINE_LENGTH, readLines, storedLine } from './text/lines.ts'
 import { createActivityReader, type Stamp } from './time/activity.ts'
@@ -37,6 +38,8 @@ export interface FileSummary {
   /** A JSON record counts as one line, however it is printed. */
   readonly lines: number
   readonly usedLines: number
+  /** It has no log line. It may be a configuration or a key, so nothing from it is quoted. */
+  readonly isSkipped?: true
   /** Lines about membership that had to be ignored because they have no time. */
   readonly untimedLines: number
   /** The system that wrote the file. If no line was used, the user is told which log level that system needs. */
@@ -106,7 +109,9 @@ export async function readLogs(
     const [used, sniffed] = [new Set<LoggedSystem | undefined>(), new Set<LoggedSystem | undefined>()]
     const orders = new Set<DateOrder>()
     const activity = createActivityReader()
+    const maskKeys = createKeyMasker(mayHaveMessage)
     let [lines, usedLines, untimedLines] = [0, 0, 0]
+    let hasLogLine = false
 
     function addEntry({ statements, heading, section, number, lineCount, text }: Entry): void {
       const [{ time, kind, detail }] = statements as [LogRecord]
@@ -146,14 +151,17 @@ export async function readLogs(
 
     sampler.startFile(name)
     const entries = createEntryReader(addEntry, activity.push, sampler.push)
-    const table = createTableReader(entries.push)
+    const table = createTableReader((text, host) => {
+      hasLogLine ||= isLogLine(text)
+      entries.push(text, host)
+    })
     await readLines(file, limits, {
       onLine(text, isPadding) {
         if (!isPadding && ++lines <= SNIFFED_LINES)
           sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
         const order = dateOrderIn(text)
         if (order) orders.add(order)
-        table.push(text)
+        table.push(maskKeys(text))
       },
       onRead(bytes) {
         readBytes += bytes
@@ -169,11 +177,13 @@ export async function readLogs(
     table.end()
     entries.end()
     const edges = activity.end().map(({ time, label }) => ({ time, label: intern(label) }))
-    dated.push({ name, records: own, edges, orders })
+    const isSkipped = lines > 0 && !hasLogLine && usedLines + untimedLines === 0
+    dated.push({ name, records: own, edges: isSkipped ? [] : edges, orders })
     summaries.push({
       name,
       lines,
       usedLines,
+      ...(isSkipped && { isSkipped }),
       untimedLines,
       system: mostSpecific(used) ?? mostSpecific(sniffed),
       ...(sniffed.has('valkey') && { namesValkey: true }),
@@ -190,10 +200,10 @@ export async function readLogs(
   const hasRoom = new Set([...members, ...reconnected]).size <= limits.members
   const isKept = ({ detail }: LogRecord): boolean => hasRoom || detail !== 'already-dead'
   const sampled = groupBy(sampler.end(), ({ line }) => line.file)
-  const withOthers = dated.map((file) => ({
+  const withOthers = dated.map((file, index) => ({
     ...file,
     records: file.records.filter(isKept),
-    others: sampled.get(file.name) ?? [],
+    others: summaries[index]?.isSkipped ? [] : (sampled.get(file.name) ?? []),
   }))
   const { ordered: asWritten, assumed } = withDateOrder(withOthers, dateOrder)
   const ordered = withLocalTimesInUtc(asWritten).map(withoutFalsePauses)
@@ -229,7 +239,8 @@ export async function readLogs(
   const lines = summaries.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const system = mostSpecific(summaries.map((file) => file.system && productOf(file.system, [file])))
   if (lines > 0) return { ok: false, error: { code: 'no-times', lines } }
-  return { ok: false, error: { code: 'no-events', system }, quotes: bestQuotes(value.others) }
+  const error = { code: 'no-events', system, skipped: skippedFiles(summaries) } as const
+  return { ok: false, error, quotes: bestQuotes(value.others) }
 }
 
 /** Numbers a repeated name, since every host's file may be called consul.log. */

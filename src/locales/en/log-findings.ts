@@ -185,6 +185,13 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
     },
   } satisfies Record<string, Wording<Observed>>
 
+  const names = (all: readonly string[]): string =>
+    list(
+      all.length > MAX_NAMES + 1
+        ? [...all.slice(0, MAX_NAMES), `${number(all.length - MAX_NAMES)} more`]
+        : all,
+    )
+
   return {
     logFindings: {
       kinds: kinds as Readonly<Record<keyof typeof kinds, Wording<Found>>>,
@@ -249,14 +256,11 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
             ? `Add the full log of ${needed} from that time.`
             : 'Look at the other members’ logs, and at the hosts’ system logs, from that time.',
         ]),
+      skipped: (files: readonly string[]): string =>
+        `Skipped ${names(files)}, which ${plural(files.length, 'has', 'have')} no log lines.`,
       merged: (file: string): string =>
         `${file} seems to mix the lines of several hosts, so it is not one host’s log. Put each host’s name above its lines.`,
-      names: (names: readonly string[]) =>
-        list(
-          names.length > MAX_NAMES + 1
-            ? [...names.slice(0, MAX_NAMES), `${number(names.length - MAX_NAMES)} more`]
-            : names,
-        ),
+      names,
       inversion: (effect: string, cause: string, earlyMs: number) =>
         `${effect} reacts to an accusation ${longDuration(earlyMs)} before ${cause} logs it. The clock of ${effect} may be behind by at least that much, or earlier lines may be missing.`,
       errors: {

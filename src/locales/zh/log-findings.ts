@@ -159,6 +159,8 @@ export const zhLogFindings = (format: Format): Messages => {
             ? `请添加 ${needed} 在这段时间的完整日志。`
             : '请查看其他成员在这段时间的日志，以及主机的系统日志。',
         ]),
+      skipped: (files) =>
+        `${files.slice(0, MAX_NAMES).join('、')} ${files.length > MAX_NAMES ? `等 ${number(files.length)} 个文件` : ''}中没有日志行，已跳过。`,
       merged: (file) =>
         `${file} 似乎混有多台主机的日志，所以它不是单台主机的日志。请在每台主机的日志上方写明主机名。`,
       names: (names) =>

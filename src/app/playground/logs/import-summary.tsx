@@ -1,6 +1,7 @@
 /** What was read from the logs, the questions that they leave open, and the hosts' clocks. */
 import { useEffect, useMemo, useState } from 'react'
 import { describeInversion } from '../../../interop/logs/describe.ts'
+import { skippedFiles } from '../../../interop/logs/errors.ts'
 import type { Corrections, Host } from '../../../interop/logs/incident.ts'
 import { unmatchedHosts } from '../../../interop/logs/members/unmatched.ts'
 import { LOG_SYSTEMS, poolName } from '../../../interop/logs/parsing/systems.ts'
@@ -77,13 +78,17 @@ function spanOf({ events, undated }: Incident): string {
 
 /** Warns of files that gave no events, of lines without a time, and of clocks that went back. */
 function FileNotes({ replay, imported }: PartProps) {
-  const { logs } = useMessages()
+  const { logs, logFindings } = useMessages()
   const { files } = imported
-  const unused = files.filter(({ usedLines }) => usedLines === 0).map(({ name }) => name)
+  const skipped = skippedFiles(files)
+  const unused = files
+    .filter(({ usedLines, isSkipped }) => usedLines === 0 && !isSkipped)
+    .map(({ name }) => name)
   const untimed = files.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const { system } = replay.incident
   return (
     <>
+      {skipped.length > 0 && <p className="hint">{logFindings.skipped(skipped)}</p>}
       {unused.length > 0 && (
         <p className="import-note">{logs.unused(unused, LOG_SYSTEMS[system].logLevel)}</p>
       )}

@@ -52,6 +52,19 @@ const SEPARATOR = /^(?:```\w*|\.{3,4}|…|--)?$/
 const UNQUOTABLE =
   /^(?:at \S+\(|\.{3} \d|0x[\da-f]|```\w*$|(?:<details> ?)?<summary>|(?:<\/?(?:details|summary|pre|code)> ?)+$|\P{L}*$)/u
 
+/** Lines that some programs log without a time of day: the kernel's, those that begin with a level, and crashes. */
+const UNTIMED_LOG_LINE =
+  /^\[ *\d+\.\d{6}\] |^\[?(?:DEBUG|INFO|WARN(?:ING)?|ERR(?:OR)?|FATAL)[\]: ]+\w|^level=\w+ |^(?:panic|fatal error): |^Exception in thread /
+const COMMENT = /^\s*(?:#|\/\/|;)/
+const TWO_WORDS = /\p{L}{3}[^\s:=]*[\s:=].*\p{L}{4}/u
+
+/** Whether a line shows that its file is a log. A configuration may have a time too, in a comment or as a bare value. */
+export function isLogLine(line: string): boolean {
+  const text = line.slice(0, MAX_ENVELOPE_LENGTH)
+  const hasTime = TIMED.test(line) || BARE_EPOCH.test(text)
+  return hasTime ? !COMMENT.test(text) && TWO_WORDS.test(text) : UNTIMED_LOG_LINE.test(text)
+}
+
 export function createEntryReader(
   onEntry: (entry: Entry) => void,
   onTimedLine: (text: string, heading?: string) => void,

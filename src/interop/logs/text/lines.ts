@@ -1,5 +1,6 @@
 /** Streams the lines of a file that may be gzipped, coloured, or saved as UTF-16, without holding its text. */
 import { LogError, type LogLimits } from '../errors.ts'
+import { maskCredentials } from './credentials.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
 
 /** The part of a browser's `File` that the reader needs. */
@@ -18,9 +19,14 @@ export const MAX_STORED_LINE_LENGTH = 1000
  */
 export const detach = (text: string): string => ` ${text}`.slice(1)
 
-/** Copies a line for keeping. A long one is cut, though not inside a surrogate pair, and ends in an ellipsis. */
-export function storedLine(text: string): string {
-  if (text.length <= MAX_STORED_LINE_LENGTH) return detach(text)
+/**
+ * Copies a line for keeping, with its credentials masked. Every line that is shown, printed or saved comes from here. A
+ * long one is cut, though not inside a surrogate pair, and ends in an ellipsis.
+ */
+export function storedLine(whole: string): string {
+  // A credential that the cut divides may be recognisable only by its end.
+  const text = maskCredentials(whole.slice(0, 2 * MAX_STORED_LINE_LENGTH))
+  if (Math.max(text.length, whole.length / 2) <= MAX_STORED_LINE_LENGTH) return detach(text)
   return detach(`${text.slice(0, MAX_STORED_LINE_LENGTH - 1).replace(/[\ud800-\udbff]$/, '')}…`)
 }
 

@@ -1,0 +1,128 @@
+/** `logs` quotes no credential, and no file that is not a log. Every credential here is made up. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, onTestFinished, test } from 'vitest'
+import { writeIncident } from '../../../src/formats/incident.ts'
+import { buildIncident, correctIncident } from '../../../src/interop/logs/incident.ts'
+import { logsOf } from '../../interop/logs/support.ts'
+import { cli } from '../../support/cli.ts'
+
+const FOLDER = fileURLToPath(new URL('./private-logs', import.meta.url))
+const FAILED = '2026/03/04 09:10:00 [INFO] serf: EventMemberFailed: cedar 10.0.0.3'
+const PREFIX = '2026/03/04 09:09:55 [WARN] app: '
+
+async function quoted(...lines: string[]): Promise<string[]> {
+  const { stdout } = await cli('logs - --json', { stdin: [...lines, FAILED].join('\n') })
+  return JSON.parse(stdout).outages[0].otherLines.map(({ text }) => text)
+}
+
+function fileWith(name: string, text: string): string {
+  const folder = mkdtempSync(join(tmpdir(), 'logs-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, name), text)
+  return join(folder, name)
+}
+
+test.each([[[]], [['--json']]])(
+  'a folder with a password and a key prints neither, with %j',
+  async (flags) => {
+    const { stdout } = await cli(['logs', FOLDER, ...flags])
+    expect(stdout).not.toMatch(/made-up|encrypt/)
+    expect(stdout).toContain('cannot connect to postgres://admin:***@db.example/prod')
+    expect(stdout).toContain('agent.hcl')
+  },
+)
+
+test.each([
+  '# Written on 2026-03-04 09:09:58 by the installer\nphrase = "correct horse"',
+  'creationTimestamp: "2026-03-04T09:09:58Z"\nphrase: correct horse',
+  'LOG_LEVEL=DEBUG\nPHRASE=correct horse',
+])('a file without log lines is named and not quoted, also in an error: %j', async (text) => {
+  const path = fileWith('settings.txt', text)
+  for (const others of [[], [join(FOLDER, 'alder.log')]]) {
+    const { stdout, stderr } = await cli(['logs', path, ...others])
+    expect(stdout + stderr).toContain('settings.txt, which has no log lines')
+    expect(stdout + stderr).not.toContain('horse')
+  }
+})
+
+/** «…» marks what must be masked. Everything else must stay. */
+test.each([
+  'dial redis://:«hunter2»@10.0.0.9:6379/0 and amqp://bob:«p@ss/w0rd»@[::1]:5672',
+  'open root:«hunter2»@tcp(db:3306)/app or jdbc:oracle:thin:scott/«tiger»@db',
+  'clone https://«0123456789abcdef0123456789»@git.example/a.git',
+  'GET /v1/kv/a?token=«6f1c7e1a-52b4-4c1e-9d3a-0a1b2c3d4e5f»&dc=east from=10.0.0.1:8500',
+  'Server=db;Password=«hun;ter2»;Database=app',
+  'user=bob password="«two \\"words»" retry=3',
+  'config {"db":{"password":"«hunter2»","user":"bob"},"apiKey": "«abc»"}',
+  String.raw`msg="sent {\"client_secret\":\"«hunter2»\",\"id\":7}"`,
+  'encrypt = "«made-up»" datacenter = "east"',
+  "options {'secret_key': '«abc»', :password => '«abc»'}",
+  'loaded keystore_password: «hunter2», port: 7000',
+  'env AWS_SECRET_ACCESS_KEY=«abc/def» STRIPE_KEY=«abc» DB_PASS=«abc» HOME=/root',
+  'sent Authorization: Bearer «abc» to web-1',
+  'sent Authorization: Basic «Ym9iOmh1bnRlcjI=» to web-1',
+  'headers {"Authorization":"«Bearer abc»","Accept":"*/*"}',
+  'headers map[Authorization:[Bearer «abc»] Accept:[*/*]]',
+  'rejected bearer «a1b2c3d4e5» with X-Consul-Token: «abc» and Cookie: «id=1; s=abc»',
+  'exec consul agent -encrypt «abc» -token=«abc» --db-password «abc» -node cedar',
+  'exec ["agent", "--token", "«abc»", "-Djavax.net.ssl.keyStorePassword=«abc»"]',
+  'exec curl -s -u bob:«abc» web-1 && redis-cli -h web-1 -a «abc» && mysql -P3306 -p«abc» app',
+  "ran CONFIG SET requirepass «abc» and CREATE USER bob WITH PASSWORD '«abc»'",
+  'read <password>«abc»</password>',
+  `saw «ghp_${'a1'.repeat(18)}», «AKIA${'A1'.repeat(8)}» and «hvs.${'Ab1'.repeat(8)}»`,
+  'saw «eyJhbGciOiJub25lIn0.eyJzdWIiOiJib2IifQ.c2ln» again',
+  `keyring: installed «${'Ab1/'.repeat(10)}Abc=» on cedar`,
+  String.raw`read -----BEGIN EC PRIVATE KEY-----«\nbWFkZS11cA==\n»-----END EC PRIVATE KEY-----`,
+  // Nothing in these is secret.
+  'node 6f1c7e1a-52b4-4c1e-9d3a-0a1b2c3d4e5f at akka://shop@10.0.0.2:2551 is 07c37dfeb235213a872192d90877d0cd55635b91',
+  'GET http://web-1:8500/v1/users/bob@example.com key=service/web num_tokens=256',
+  'Failed password for root from 10.0.0.7 port 22, basic authentication, invalid token: not found',
+  'auth: Failover auth granted to token-service-7d9f8b6c5d-x2x9z, bypass=1 encrypt=true',
+  'cannot read /var/lib/cassandra/data/system/local-7ad54392bcdd35a684174e047860b377/nb-1-big-Data.db',
+])('quotes %s', async (marked) => {
+  const [text] = await quoted(PREFIX + marked.replace(/[«»]/g, ''))
+  expect(text).toBe(PREFIX + marked.replace(/«.*?»/g, '***'))
+})
+
+test('a masked JSON record keeps its time', async () => {
+  const record = (password) => `{"msg":"${'slow '.repeat(30)}","password":${password},"ts":1772615395}`
+  expect(await quoted(record('1234'))).toEqual([record('"***"')])
+})
+
+test.each(['', PREFIX])('no line of a private key is quoted, after the prefix %j', async (prefix) => {
+  const key = [
+    '-----BEGIN PRIVATE KEY-----',
+    'bWFkZS11cA'.repeat(6).concat('abcd'),
+    'ZXhhbXBsZQ==',
+    '-----END PRIVATE KEY-----',
+  ]
+  const stdin = [
+    `${PREFIX}cannot parse`,
+    ...key.map((line) => prefix + line),
+    `${PREFIX}gave this over`,
+    FAILED,
+  ]
+  const { stdout } = await cli('logs - --json', { stdin: stdin.join('\n') })
+  expect(stdout).not.toMatch(/bWFk|ZXhh/)
+  expect(stdout).toContain('gave this over')
+})
+
+test('a password is masked where a long line is cut', async () => {
+  const [text] = await quoted(`${`${PREFIX}retry`.padEnd(975, ' x')} redis://bob:${'hunter2'.repeat(4)}@db`)
+  expect(text).not.toContain('hunt')
+})
+
+test('the lines of a log without events are masked in the error', async () => {
+  const { stderr } = await cli('logs -', { stdin: `${PREFIX}password=hunter2` })
+  expect(stderr).toContain('app: password=***')
+})
+
+test('membership lines are masked in a saved incident, also in one that was saved with a credential', async () => {
+  const { incident } = buildIncident(await logsOf(`${FAILED} token=hunter2`))
+  expect(writeIncident(incident).value).toContain('cedar 10.0.0.3 token=***')
+  const events = [{ ...incident.events[0], line: { file: 'a.log', number: 1, text: 'token=hunter2' } }]
+  expect(correctIncident({ ...incident, events }, {}).incident.events[0].line.text).toBe('token=***')
+})
