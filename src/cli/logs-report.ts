@@ -15,7 +15,7 @@ import { redisHostNames } from '../interop/logs/members/identify.ts'
 import { unmatchedHosts } from '../interop/logs/members/unmatched.ts'
 import { LOG_SYSTEMS, poolName } from '../interop/logs/parsing/systems.ts'
 import type { Logs } from '../interop/logs/read.ts'
-import { isoOf } from '../interop/logs/time/time.ts'
+import { isoOf, lacks, type TimePart } from '../interop/logs/time/time.ts'
 import { enLogFindings } from '../locales/en/log-findings.ts'
 import { enLogs } from '../locales/en/logs.ts'
 import { createFormat } from '../locales/format.ts'
@@ -137,7 +137,7 @@ const MAX_PARTS = 5
 const MAX_EVIDENCE_LINES = 3
 const ASSUMED = {
   date: 'no date (taken from other lines, or 1 January in --json)',
-  year: 'no year (taken from other lines, or 2000)',
+  year: 'no year (taken from other lines, or 2000 in --json)',
   zone: 'no time zone (read as UTC)',
 }
 
@@ -184,12 +184,15 @@ function outageQuotesOf({ outages }: Result, describe: Describer, quote: Quoter)
     })
 }
 
-function headerOf({
-  logs: { files },
-  incident,
-  summary,
-  corrections: { writers, dateOrder },
-}: Result): string[] {
+/** Whether no line gives that part of its time, and the user has not either. */
+const isMissingEverywhere = ({ logs, summary }: Result, part: TimePart): boolean =>
+  logs.events.every(({ missing }) => lacks(missing, part)) &&
+  summary.hosts.every(({ missing }) => missing.includes(part))
+
+function headerOf(result: Result): string[] {
+  const { incident, summary } = result
+  const { files } = result.logs
+  const { writers, dateOrder } = result.corrections
   const { system, members } = incident
   const { pools, hosts, firstMs, lastMs, usedLines, ignoredLines, inversions, assumedDateOrder } = summary
   const hostNames = (some: typeof hosts): string =>
@@ -203,6 +206,10 @@ function headerOf({
   const guesses = open.flatMap(({ id, inferred }) => (inferred === undefined ? [] : `${id} is ${inferred}`))
   const untimed = files.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const skipped = skippedFiles(files)
+  // What no line gives is left out, since the reader only fills it with a placeholder.
+  const start = incident.undated ? 11 : isMissingEverywhere(result, 'year') ? 5 : 0
+  const spell = (timeMs: number): string =>
+    isoOf(timeMs).slice(start, isMissingEverywhere(result, 'zone') ? -1 : undefined)
   const notes = [
     ...(skipped.length > 0 ? [messages.logFindings.skipped(skipped)] : []),
     ...pools
@@ -246,13 +253,14 @@ function headerOf({
   return [
     `System:   ${poolName(system, files)}, ${fewestMembers < members.length ? `${format.number(fewestMembers)} to ` : ''}${format.number(members.length)} ${format.plural(members.length, 'member', 'members')} in the lines used`,
     `Hosts:    ${hostNames(hosts)}`,
-    `Time:     ${[firstMs, lastMs].map((timeMs) => isoOf(timeMs).slice(incident.undated ? 11 : 0)).join(' to ')}`,
+    `Time:     ${[firstMs, lastMs].map(spell).join(' to ')}`,
     `Lines:    ${format.number(usedLines)} used, ${format.number(ignoredLines)} ignored`,
     ...notes.map((note) => `Note:     ${note}`),
   ]
 }
 
-function outageTableOf({ outages, incident, summary }: Result, describe: Describer): string[] {
+function outageTableOf(result: Result, describe: Describer): string[] {
+  const { outages, incident, summary } = result
   if (outages.length === 0) {
     const pool = summary.pools.length > 1 ? ` of the pool ${incident.system}` : ''
     return [`No member${pool} was logged as suspect or dead.`]
@@ -275,7 +283,7 @@ function outageTableOf({ outages, incident, summary }: Result, describe: Describ
   const ofRows = hiddenRows > 0 ? `, and all those of the ${format.number(hiddenRows)} shortest rows` : ''
   const leftOut = `Left out: ${format.number(hidden)} of them, the shortest of each row${ofRows}. --json lists all.`
   return [
-    `Outages:  ${format.number(outages.length)}${isSummary ? ', summarised by member, longest first' : ''} (times in UTC)`,
+    `Outages:  ${format.number(outages.length)}${isSummary ? ', summarised by member, longest first' : ''} (times ${isMissingEverywhere(result, 'zone') ? 'as logged' : 'in UTC'})`,
     ...[...lines, ...(hidden > 0 ? [leftOut] : [])].map((line) => `  ${line}`),
   ]
 }

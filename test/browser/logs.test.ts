@@ -118,7 +118,7 @@ test('a row of the table moves the replay by keyboard, and a row of many members
   expect(await violations(page)).toEqual([])
 })
 
-test('Grafana’s download is read as logs, and an assumed order of day and month can be changed', async ({
+test('Grafana’s download is read as logs, and the order of day and month is asked and can be changed', async ({
   page,
 }) => {
   await openPage(page)
@@ -126,9 +126,45 @@ test('Grafana’s download is read as logs, and an assumed order of day and mont
   const summary = page.getByRole('region', { name: 'Import summary' })
   await expect(summary).toContainText('Serf: 3 members seen in logs from 3 hosts')
   await paste(page, '12/03/2025 23:59:52 [INFO] serf: EventMemberFailed: web3 10.0.0.3')
+  await page
+    .getByRole('dialog')
+    .getByLabel('Order of dates')
+    .selectOption({ label: 'Month first (12/03 is 3 December)' })
+  await page.getByRole('button', { name: 'Continue' }).click()
   await expect(summary).toContainText('2025-12-03')
   await summary.getByLabel(/whether the day or the month comes first/).selectOption('day-first')
   await expect(summary).toContainText('2025-03-12')
+})
+
+test('an ambiguous zone is asked about before anything is replayed, and the outage is simulated beside a comparison', async ({
+  page,
+}) => {
+  const filesIn = (folder: string) =>
+    readdirSync(inProject(folder)).map((name) => ({
+      name,
+      content: readFileSync(inProject(`${folder}/${name}`)),
+    }))
+  await openPage(page)
+  const own = await call(page, 'scenario')
+  await call(page, 'twin', { ...own, params: { ...own.params, tFailMs: 3000 } })
+  await drop(page, filesIn('test/cli/commands/log-zones'))
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('The time zone CST at alder.log:1 is ambiguous')
+  await expect(page.locator('.outage')).toHaveCount(0)
+  expect(await violations(page)).toEqual([])
+  await dialog.getByLabel('Time zone of CST').selectOption({ label: 'UTC+08:00' })
+  await dialog.getByRole('button', { name: 'Continue' }).click()
+  await expect(page.locator('.outage')).toHaveText([/cedar.*09:10:00.*30 s.*alder and birch/])
+
+  await drop(page, filesIn('test/cli/commands/private-logs'))
+  await expect(page.getByText('Skipped agent.hcl, which has no log lines.')).toBeVisible()
+  await expect(page.locator('.outage')).toContainText('postgres://admin:***@db.example/prod')
+  await expect(page.locator('body')).not.toContainText('made-up')
+
+  await page.getByRole('button', { name: 'Simulate this' }).first().click()
+  await expect(page.getByText('A simulation of the hypothesis').first()).toBeVisible()
+  await expect(page.getByText('There is no parameter')).toHaveCount(0)
+  expect(await call(page, 'twin')).toBeNull()
 })
 
 test('on a phone the outages show at once, and the summary asks which member a container is', async ({
@@ -200,6 +236,11 @@ test('the summary asks who wrote a log, points out a wrong clock, and shows log 
   })
   await summary.getByLabel('Which host wrote other.log?').selectOption('alder')
   await summary.getByLabel('Which host wrote pasted.log?').selectOption('birch')
+  await page
+    .getByRole('dialog')
+    .getByRole('combobox')
+    .selectOption({ label: 'Keep the times: the clocks are right' })
+  await page.getByRole('button', { name: 'Continue' }).click()
   const note = summary.locator('.import-note')
   await expect(note).toContainText('birch reacts to an accusation 5 s before alder logs it')
   await note.locator('li button').first().click()

@@ -4,14 +4,16 @@ import { createReadStream, statSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import { Command, Option } from 'commander'
-import { describeRefusal } from '../../interop/logs/describe.ts'
+import { describeDoubt, describeRefusal } from '../../interop/logs/describe.ts'
 import { COMMAND_LIMITS } from '../../interop/logs/errors.ts'
 import { diagnose } from '../../interop/logs/findings/findings.ts'
 import { buildIncident, isEndOfPath } from '../../interop/logs/incident.ts'
 import { hostIdOf } from '../../interop/logs/members/attribute.ts'
 import { redisHostNames } from '../../interop/logs/members/identify.ts'
 import { type LogFile, type Logs, type LogsResult, readLogs } from '../../interop/logs/read.ts'
+import { type TimeDoubt, timeDoubtOf } from '../../interop/logs/time/doubts.ts'
 import { DATE_ORDERS, type DateOrder } from '../../interop/logs/time/time.ts'
+import { parseZoneOffset, spellZoneOffset, ZONE_NAMES, type Zones } from '../../interop/logs/time/zones.ts'
 import { enLogFindings } from '../../locales/en/log-findings.ts'
 import { createFormat } from '../../locales/format.ts'
 import { LOGGED_SYSTEMS, type LoggedSystem } from '../../sim/trace/incident.ts'
@@ -29,6 +31,8 @@ interface Options {
   readonly writer?: ReadonlyMap<string, string>
   readonly offset?: ReadonlyMap<string, number>
   readonly dates?: DateOrder
+  readonly zone?: Zones
+  readonly year?: number
   readonly json?: true
 }
 
@@ -58,6 +62,12 @@ export function logsCommand(context: Context): Command {
     .addOption(
       new Option('--dates <order>', 'how to read 12/03/2025, where no line decides it').choices(DATE_ORDERS),
     )
+    .option(
+      '--zone <name=offset>',
+      'the time zone of an abbreviation or a host, such as CST=+08:00 (repeatable)',
+      collect('--zone', parseZone),
+    )
+    .option('--year <year>', 'the year in which the logs begin, if no line has one', parseYear)
     .option('--json', 'print one line of JSON')
     .addHelpText('after', examples('logs alder.log birch.log.gz', 'logs *.log --offset alder=-2s --json'))
     .action((args: string[], options: Options) => run(args, options, context))
@@ -82,9 +92,47 @@ function parseOffset(text: string): number {
   return Math.round(offsetMs)
 }
 
+function parseZone(text: string): number {
+  const minutes = parseZoneOffset(text)
+  if (minutes === undefined)
+    throw new CliError('--zone needs an offset from UTC, such as CST=+08:00 or alder=-06:00.')
+  return minutes
+}
+
+function parseYear(text: string): number {
+  if (!/^20\d\d$/.test(text)) throw new CliError('--year needs a year, such as 2026.')
+  return Number(text)
+}
+
+const quoted = (name: string): string => (/^[\w./:@-]+$/.test(name) ? name : `"${name}"`)
+
+/** The sentence that names the option for a doubt, if there is one. */
+function wayOut(doubt: TimeDoubt): string[] {
+  switch (doubt.kind) {
+    case 'dates':
+      return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
+    case 'clock': {
+      const flag = `--offset ${quoted(doubt.host)}=`
+      return [`Add ${flag}${doubt.behindMs / 1000}s or more, or ${flag}0s if the clocks are right.`]
+    }
+    case 'year':
+      return ['Add --year with the year in which the logs begin.']
+    case 'zone':
+    case 'zone-name': {
+      const offset = doubt.fittingMinutes === undefined ? 'OFFSET' : spellZoneOffset(doubt.fittingMinutes)
+      const flags = doubt.names.map((name) => `--zone ${quoted(name)}=${offset}`)
+      return offset === 'OFFSET'
+        ? [`Add ${flags.join(' ')} with the offset from UTC, such as +08:00, -06:00 or +00:00.`]
+        : [`If that is right, add ${flags.join(' ')}.`]
+    }
+    default:
+      return []
+  }
+}
+
 async function run(args: readonly string[], options: Options, context: Context): Promise<void> {
   const paths = distinctPaths(expandPaths(args).map(({ path }) => path))
-  const read = await load(paths, options.dates, context)
+  const read = await load(paths, options, context)
   if (!read.ok) {
     const sentence = printable(describeRefusal(read.error, messages))
     const { error, quotes = [] } = read
@@ -104,16 +152,26 @@ async function run(args: readonly string[], options: Options, context: Context):
     return context.stdout(`${options.json ? JSON.stringify(report) : text}\n`)
   }
   const logs = read.value
+  const zones = Object.groupBy(options.zone ?? [], ([name]) =>
+    ZONE_NAMES.includes(name) ? 'named' : 'hosts',
+  )
   const corrections = {
     pool: options.pool,
     dateOrder: options.dates,
     writers: byHost(options.writer, logs),
     offsetsMs: byHost(options.offset, logs),
+    zones: new Map([...(zones.named ?? []), ...byHost(new Map(zones.hosts), logs)]),
+    year: options.year,
   }
   const { incident, summary, otherLines } = buildIncident(logs, corrections)
   if (options.pool !== undefined && options.pool !== incident.system)
     throw new CliError(`The logs have no pool ${options.pool}, only ${format.list(summary.pools)}.`)
   const result = { logs, corrections, incident, summary, otherLines, ...diagnose(incident, summary) }
+  const doubt = timeDoubtOf(logs, corrections, result)
+  if (doubt) {
+    const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt)].join(' ')
+    throw new CliError(printable(`${sentences}\n     ${doubt.line.text.replaceAll('\n', ' ')}`))
+  }
   context.stdout(`${options.json ? JSON.stringify(reportOf(result)) : printable(textOf(result))}\n`)
 }
 
@@ -155,11 +213,7 @@ async function* unlessIncident(chunks: AsyncIterable<Uint8Array>, name: string):
   }
 }
 
-function load(
-  paths: readonly string[],
-  dateOrder: DateOrder | undefined,
-  context: Context,
-): Promise<LogsResult> {
+function load(paths: readonly string[], { dates, zone }: Options, context: Context): Promise<LogsResult> {
   let current = ''
   const open = (path: string): LogFile => {
     current = path
@@ -181,7 +235,8 @@ function load(
         paths.map(open),
         paths.includes('-') ? undefined : onProgress,
         COMMAND_LIMITS,
-        dateOrder,
+        dates,
+        zone,
       )
     } catch (error) {
       if ((error as NodeJS.ErrnoException).errno === undefined) throw error

@@ -9,8 +9,10 @@ import { longestOf, type Row } from './findings/outage-rows.ts'
 import { hasKnownLength, type Outage } from './findings/outages.ts'
 import type { Occasion } from './findings/quotes.ts'
 import { LOG_SYSTEMS, usesUdp } from './parsing/systems.ts'
+import type { TimeDoubt } from './time/doubts.ts'
 import type { Inversion } from './time/inversions.ts'
 import { isoOf } from './time/time.ts'
+import { spellZoneOffset } from './time/zones.ts'
 
 type Messages = ReturnType<typeof enLogFindings>
 
@@ -186,6 +188,18 @@ export function describeInversion(
 ): string {
   const writerOf = (event: number): string => members[(events[event] as LoggedEvent).observer]?.name ?? ''
   return logFindings.inversion(writerOf(effect), writerOf(cause), earlyMs)
+}
+
+/** Says what is open, and where. The page and the command each add their own way to answer. */
+export function describeDoubt(doubt: TimeDoubt, { logFindings: { doubts } }: Messages): string {
+  const place = `${doubt.line.file}:${doubt.line.number}`
+  if (doubt.kind === 'clock') return doubts.clock(place, doubt.name, doubt.behindMs)
+  if (doubt.kind !== 'zone' && doubt.kind !== 'zone-name') return doubts[doubt.kind](place)
+  const fitting =
+    doubt.fittingMinutes === undefined ? undefined : `UTC${spellZoneOffset(doubt.fittingMinutes)}`
+  return doubt.kind === 'zone'
+    ? doubts.zone(place, fitting)
+    : doubts.zoneName(place, doubt.names.join(), fitting)
 }
 
 export function describeRefusal(refusal: LogRefusal, { logFindings }: Messages): string {

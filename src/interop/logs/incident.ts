@@ -17,7 +17,16 @@ import { LOG_SYSTEMS } from './parsing/systems.ts'
 import type { Logs } from './read.ts'
 import { storedLine } from './text/lines.ts'
 import { type Inversion, inversionsOf } from './time/inversions.ts'
-import { completeTime, type DateOrder, missingParts, type TimePart } from './time/time.ts'
+import {
+  completeTime,
+  type DateOrder,
+  inYear,
+  type LogTime,
+  lacks,
+  missingParts,
+  type TimePart,
+} from './time/time.ts'
+import type { Zones } from './time/zones.ts'
 
 /** The user's answers to what the logs leave open. `writers` and `offsetsMs` are keyed by a host's `id`. */
 export interface Corrections {
@@ -28,6 +37,20 @@ export interface Corrections {
   readonly offsetsMs?: ReadonlyMap<string, number>
   /** The order of day and month, for files in which no line decides it. It is applied while reading. */
   readonly dateOrder?: DateOrder
+  /** What an abbreviation stands for, which is applied while reading, or the zone of a host's times that have none. */
+  readonly zones?: Zones
+  /** The year in which the logs begin, if no line has one. */
+  readonly year?: number
+}
+
+/** What to add to a host's time. */
+function correctionMs(
+  { offsetsMs, zones }: Corrections,
+  host: string,
+  { missing }: Pick<LogTime, 'missing'>,
+): number {
+  const zoneMinutes = lacks(missing, 'zone') ? zones?.get(host) : undefined
+  return (offsetsMs?.get(host) ?? 0) - (zoneMinutes ?? 0) * 60_000
 }
 
 /** A writer of log lines. */
@@ -69,9 +92,10 @@ export interface Summary {
 /** The events with the corrections applied, in order of time. Without `pool`, those of all pools. */
 export function correctedEvents(
   { events }: Logs,
-  { pool, writers, offsetsMs }: Corrections,
+  corrections: Corrections,
 ): (LogEvent & { readonly host: string })[] {
-  return events
+  const { pool, writers, year } = corrections
+  return withDates(events, year)
     .filter((event) => event.pool === (pool ?? event.pool))
     .map((event) => {
       const host = hostIdOf(event)
@@ -79,7 +103,7 @@ export function correctedEvents(
         ...event,
         host,
         observer: writers?.get(host) || event.observer,
-        timeMs: event.timeMs + (offsetsMs?.get(host) ?? 0),
+        timeMs: event.timeMs + correctionMs(corrections, host, event),
       }
     })
     .sort((a, b) => a.timeMs - b.timeMs)
@@ -91,8 +115,7 @@ export function buildIncident(
 ): { incident: Incident; summary: Summary; otherLines: PlacedLine[] } {
   const pools = poolsOf(logs)
   const system = pools.find((pool) => pool === corrections.pool) ?? (pools[0] as LoggedSystem)
-  const dated = { ...logs, events: withDates(logs.events) }
-  const logged = correctedEvents(dated, { ...corrections, pool: system })
+  const logged = correctedEvents(logs, { ...corrections, pool: system })
   const { family } = LOG_SYSTEMS[system]
   const processes = podProcesses(system === 'loki' || system === 'memberlist' ? logged : [])
   const canonical =
@@ -102,7 +125,9 @@ export function buildIncident(
   )
   const { writers = new Map<string, string>() } = corrections
   const isCorrected = writers.size > 0 || corrections.offsetsMs?.size
-  const asWritten = isCorrected ? correctedEvents(dated, { pool: system }) : logged
+  const asWritten = isCorrected
+    ? correctedEvents(logs, { ...corrections, pool: system, writers: undefined, offsetsMs: undefined })
+    : logged
   const inferred = inferWriters(asWritten, family, mentioned, canonical)
   const answers = new Set(writers.values())
   for (const [id, name] of inferred) if (answers.has(name) && !writers.has(id)) inferred.delete(id)
@@ -174,21 +199,21 @@ export function buildIncident(
   const memberCalled = (name: string): number | undefined =>
     hosts.get(name)?.member ?? indexes.get(memberNamed(canonical(name), mentioned))
   const middleMs = ((events[0] as LoggedEvent).timeMs + (events.at(-1) as LoggedEvent).timeMs) / 2
-  const sourceOf = createSourceFinder(logs, corrections, memberCalled)
+  const sourceOf = createSourceFinder(logs, memberCalled)
   for (const { file, label, time } of logs.edges) {
-    const { member, offsetMs } = sourceOf(file, label)
+    const { member, host } = sourceOf(file, label)
     if (member === undefined) continue
     members[member] = withLineAt(
       members[member] as LoggedMember,
-      completeTime(time, middleMs, false) + offsetMs,
+      completeTime(time, middleMs, false) + correctionMs(corrections, host, time),
     )
   }
   const clockSteps = new Map(logs.files.map(({ name, clockStep }) => [name, clockStep]))
   const otherLines = logs.others.map((other) => {
-    const { member, offsetMs } = sourceOf(other.line.file, other.label)
+    const { member, host } = sourceOf(other.line.file, other.label)
     const step = clockSteps.get(other.line.file)
     const addedMs = step && other.line.number >= step.line ? step.addedMs : 0
-    return { other, member, offsetMs: offsetMs + addedMs }
+    return { other, member, offsetMs: other.time ? correctionMs(corrections, host, other.time) + addedMs : 0 }
   })
   for (const [id, name] of redisHostNames(family === 'redis' ? logs.writers : [])) {
     const member = indexes.get(id)
@@ -202,7 +227,9 @@ export function buildIncident(
     id,
     ...host,
     inferred: inferred.get(id),
-    missing: missingParts(host.missing),
+    missing: missingParts(host.missing).filter(
+      (part) => !(part === 'zone' && corrections.zones?.has(id)) && !(part === 'year' && corrections.year),
+    ),
   }))
   const summary = {
     ...summaryOf(incident, described),
@@ -231,29 +258,31 @@ function suppliedNames({ files, events, writers }: Logs): string[] {
   ]
 }
 
-type Source = Omit<PlacedLine, 'other'>
+interface Source {
+  readonly member?: number
+  /** The key of the corrections that apply. */
+  readonly host: string
+}
 
-/** Returns a function that finds the writer of a line that is no event, and the offset of that writer's clock. */
+/** Returns a function that finds the writer of a line that is no event. */
 function createSourceFinder(
   { edges, events, writers }: Logs,
-  { offsetsMs }: Corrections,
   memberCalled: (name: string) => number | undefined,
 ): (file: string, label?: string) => Source {
   const named = groupBy(writers, ({ file }) => file)
   const logged = groupBy(events, ({ line }) => line.file)
   const edgesByFile = groupBy(edges, ({ file }) => file)
-  const ofHost = (id: string): Source => ({ member: memberCalled(id), offsetMs: offsetsMs?.get(id) ?? 0 })
+  const ofHost = (id: string): Source => ({ member: memberCalled(id), host: id })
 
   function find(file: string, label?: string): Source {
     const ownWriters = named.get(file) ?? []
     if (label !== undefined) return ofHost(ownWriters.find((writer) => writer.label === label)?.name ?? label)
     const [id, secondId] = new Set(logged.get(file)?.map(hostIdOf) ?? ownWriters.map(({ name }) => name))
-    const offsetMs = offsetsMs?.get(file) ?? 0
     const hasLabels = edgesByFile.get(file)?.some((edge) => edge.label !== undefined)
-    if (secondId !== undefined || hasLabels) return { offsetMs }
+    if (secondId !== undefined || hasLabels) return { host: file }
     if (id !== undefined) return ofHost(id)
     const guesses = namesInFileName(file).map(memberCalled)
-    return { member: guesses.findLast((one) => one !== undefined), offsetMs }
+    return { member: guesses.findLast((one) => one !== undefined), host: file }
   }
 
   const known = new Map<string, Source>()
@@ -323,14 +352,16 @@ function summaryOf(incident: Incident, hosts: readonly Host[]): Summary {
 }
 
 /** Times that lack a year or a date take it from the line before, or else from the most complete line. */
-function withDates(events: readonly LogEvent[]): LogEvent[] {
+function withDates(events: readonly LogEvent[], year?: number): readonly LogEvent[] {
+  if (!events.some(({ missing }) => lacks(missing, 'year'))) return events
   const complete = events.reduce((best, event) => (event.missing < best.missing ? event : best))
+  const completeMs = year && lacks(complete.missing, 'year') ? inYear(complete.timeMs, year) : complete.timeMs
   const previousMs = new Map<string, number>()
   return events.map((event) => {
     const host = hostIdOf(event)
     const timeMs = completeTime(
       { ms: event.timeMs, missing: event.missing },
-      previousMs.get(host) ?? complete.timeMs,
+      previousMs.get(host) ?? completeMs,
       previousMs.has(host),
     )
     previousMs.set(host, timeMs)

@@ -8,7 +8,7 @@
  */
 
 import { groupBy } from '../../sim/core/lists.ts'
-import type { LoggedSystem } from '../../sim/trace/incident.ts'
+import { isLoggedBelief, type LoggedSystem, type LogLine } from '../../sim/trace/incident.ts'
 import { LogError, type LogLimits, type LogRefusal, PAGE_LIMITS, skippedFiles } from './errors.ts'
 import { bestQuotes, type Quote } from './findings/quotes.ts'
 import { attribute, type LogEvent } from './members/attribute.ts'
@@ -26,9 +26,10 @@ import { isStream, writersOfStreams } from './text/labels.ts'
 import { detach, type LogFile, MAX_STORED_LINE_LENGTH, readLines, storedLine } from './text/lines.ts'
 import { createActivityReader, type Stamp } from './time/activity.ts'
 import type { ClockStep } from './time/clock-steps.ts'
-import { type DatedFile, withDateOrder } from './time/date-order.ts'
+import { type DatedFile, type UndecidedDates, withDateOrder } from './time/date-order.ts'
 import { withLocalTimesInUtc } from './time/local-times.ts'
 import { type DateOrder, dateOrderIn } from './time/time.ts'
+import type { Zones } from './time/zones.ts'
 
 export type { LogFile } from './text/lines.ts'
 
@@ -63,6 +64,10 @@ export interface Logs {
   readonly others: readonly OtherLine[]
   /** Set if no line of some file shows in which order its dates give the day, the month and the year. */
   readonly assumedDateOrder?: DateOrder
+  /** These three are what doubts.ts needs to know of the lines. */
+  readonly undecidedDates?: UndecidedDates
+  readonly unorderedLine?: LogLine
+  readonly untimed: readonly Pick<LogRecord, 'kind' | 'subject' | 'line'>[]
 }
 
 export interface Refused {
@@ -76,6 +81,7 @@ export type LogsResult = { readonly ok: true; readonly value: Logs } | Refused
 
 /** A file's system is recognised from its membership lines, or else from this many lines at its start. */
 const SNIFFED_LINES = 500
+const MAX_UNTIMED_KEPT = 1000
 const PROGRESS_STEP_BYTES = 1 << 20
 
 /** Rejects only if a file's stream fails. */
@@ -84,6 +90,7 @@ export async function readLogs(
   onProgress?: (readBytes: number, totalBytes: number) => void,
   limits: LogLimits = PAGE_LIMITS,
   dateOrder?: DateOrder,
+  zones: Zones = new Map(),
 ): Promise<LogsResult> {
   const totalBytes = files.reduce((sum, { size }) => sum + size, 0)
   const members = new Set<string>()
@@ -91,6 +98,7 @@ export async function readLogs(
   const intern = createInterner()
   const summaries: FileSummary[] = []
   const dated: (Omit<DatedFile, 'others'> & { readonly name: string })[] = []
+  const untimed: Logs['untimed'][number][] = []
   const sampler = createLineSampler()
   const writers = new Map<string, NamedWriter>()
   let [readBytes, reportedBytes, unpackedBytes, recordCount, reconnectCount] = [0, 0, 0, 0, 0]
@@ -114,12 +122,18 @@ export async function readLogs(
     let hasLogLine = false
 
     function addEntry({ statements, heading, section, number, lineCount, text }: Entry): void {
-      const [{ time, kind, detail }] = statements as [LogRecord]
+      const [{ time, kind, detail, subject }] = statements as [LogRecord]
       // Serf repeats its reconnects for days. They rarely give an event, so they must not get a log refused.
       const isReconnect = detail === 'already-dead'
       if (isReconnect && ++reconnectCount > limits.events) return
       if (time === null && !isFact(kind)) {
         untimedLines += lineCount
+        if (isLoggedBelief(kind) && !isReconnect && untimed.length < MAX_UNTIMED_KEPT)
+          untimed.push({
+            kind,
+            subject: intern(subject),
+            line: { file: name, number, text: storedLine(text) },
+          })
         return
       }
       usedLines += lineCount
@@ -185,7 +199,7 @@ export async function readLogs(
       usedLines,
       ...(isSkipped && { isSkipped }),
       untimedLines,
-      system: mostSpecific(used) ?? mostSpecific(sniffed),
+      system: isSkipped ? undefined : (mostSpecific(used) ?? mostSpecific(sniffed)),
       ...(sniffed.has('valkey') && { namesValkey: true }),
     })
   }
@@ -205,7 +219,7 @@ export async function readLogs(
     records: file.records.filter(isKept),
     others: summaries[index]?.isSkipped ? [] : (sampled.get(file.name) ?? []),
   }))
-  const { ordered: asWritten, assumed } = withDateOrder(withOthers, dateOrder)
+  const { ordered: asWritten, assumed, undecided } = withDateOrder(withOthers, dateOrder, zones)
   const ordered = withLocalTimesInUtc(asWritten).map(withoutFalsePauses)
   const streamsOf = (key: 'records' | 'edges' | 'others'): string[] =>
     ordered.flatMap((file) => file[key].map(({ label }) => label)).filter(isStream)
@@ -233,6 +247,9 @@ export async function readLogs(
     others: ordered.flatMap(({ others }) => others.map(withWriter)),
     writers: [...writers.values()].map(withWriter),
     assumedDateOrder: assumed,
+    undecidedDates: undecided,
+    unorderedLine: attributed.find(({ unordered }) => unordered)?.unordered,
+    untimed,
   }
   // A healthy Redis node also logs that the cluster is ok, so that alone is nothing to report.
   if (events.some(({ kind }) => kind !== 'cluster-up')) return { ok: true, value }

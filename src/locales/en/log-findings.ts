@@ -263,6 +263,23 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
       names,
       inversion: (effect: string, cause: string, earlyMs: number) =>
         `${effect} reacts to an accusation ${longDuration(earlyMs)} before ${cause} logs it. The clock of ${effect} may be behind by at least that much, or earlier lines may be missing.`,
+      /** `place` is a file and a line number, and `fitting` an offset from UTC. */
+      doubts: {
+        dates: (place: string): string =>
+          `The date at ${place} is ambiguous. No line shows in which order it gives the day, the month and the year.`,
+        zoneName: (place: string, name: string, fitting?: string): string =>
+          `The time zone ${name} at ${place} is ambiguous or unknown.${fitting ? ` The other logs suggest ${fitting}.` : ''}`,
+        zone: (place: string, fitting?: string): string =>
+          `The time at ${place} is in an unknown time zone, and ${fitting ? `as UTC it contradicts the other logs. They suggest ${fitting}.` : 'no other log shows that it is UTC.'}`,
+        year: (place: string): string =>
+          `The time at ${place} has no year. An outage lasts from February until then, so it is a day longer in a leap year.`,
+        clock: (place: string, host: string, behindMs: number): string =>
+          `At ${place}, ${host} reacts to an accusation ${longDuration(behindMs)} before it is logged. Either its clock is behind by at least that much, or these are two outages.`,
+        untimed: (place: string): string =>
+          `The line at ${place} begins or ends an outage, but has no time that can be read. Add its time, or remove the line.`,
+        unordered: (place: string): string =>
+          `The member at ${place} comes back at a time before its failure above. If the file has several hosts’ lines, put each host’s name above its own. If the clock went back, read the lines before and after that separately.`,
+      },
       errors: {
         'too-large': (maximum: number) =>
           `The logs are larger than ${number(maximum / 1e6)} MB when unpacked. Cut them down to the time of the incident.`,

@@ -35,12 +35,19 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
         ? `The clock went back by ${longDuration(backMs)} at line ${number(line)} of ${file}, on the night when summer time ends. ${longDuration(addedMs)} was added to the times from there on.`
         : `The time steps back by ${longDuration(backMs)} at line ${number(line)} of ${file}. Either the clock went back or the lines are out of order, so outages near that line may be wrong.`,
     whichPool: 'These logs cover more than one gossip pool. Which one do you want to see?',
-    whichDateOrder: 'No line shows whether the day or the month comes first, or the year. Assumed:',
+    whichDateOrder: 'No line shows whether the day or the month comes first, or the year. Read as:',
     dateOrders: {
       'day-first': 'Day first (12/03 is 12 March)',
       'month-first': 'Month first (12/03 is 3 December)',
       'year-first': 'Year first (25/03/12 is 12 March 2025)',
     },
+    checkTimes: 'Check the times in these logs',
+    dateOrder: 'Order of dates',
+    zoneOf: (name: string): string => `Time zone of ${name}`,
+    firstYear: 'Year in which the logs begin',
+    clocksAgree: 'Keep the times: the clocks are right',
+    unanswered: 'Choose …',
+    proceed: 'Continue',
     whoWrote: (file: string): string => `Which host wrote ${file}?`,
     unmatched: (hosts: readonly string[]): string =>
       `${hosts.length > MAX_NAMED_FILES ? count(hosts.length, 'host') : list(hosts)} may be among the other members, under ${plural(hosts.length, 'another name', 'other names')}, and so be drawn twice.`,

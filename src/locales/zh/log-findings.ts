@@ -169,6 +169,20 @@ export const zhLogFindings = (format: Format): Messages => {
           : names.join('、'),
       inversion: (effect, cause, earlyMs) =>
         `${effect} 对一次怀疑作出反应的时间，比 ${cause} 记录这次怀疑早 ${longDuration(earlyMs)}。${effect} 的时钟可能至少慢了这么多，也可能缺少更早的日志。`,
+      doubts: {
+        dates: (place) => `${place} 的日期有歧义：日志无法表明其中年、月、日的顺序。`,
+        zoneName: (place, name, fitting) =>
+          `${place} 的时区 ${name} 有歧义或无法识别。${fitting ? `从其他日志看，它可能是 ${fitting}。` : ''}`,
+        zone: (place, fitting) =>
+          `${place} 的时间所在时区不明，${fitting ? `按 UTC 处理会与其他日志矛盾。从其他日志看，它可能是 ${fitting}。` : '其他日志也无法表明它是 UTC。'}`,
+        year: (place) => `${place} 的时间没有年份。有一次中断从 2 月持续到此时，在闰年会多出一天。`,
+        clock: (place, host, behindMs) =>
+          `在 ${place}，${host} 对一次怀疑作出了反应，比这次怀疑的记录早 ${longDuration(behindMs)}。可能是它的时钟至少慢了这么多，也可能是两次不同的中断。`,
+        untimed: (place) =>
+          `${place} 记录了一次中断的开始或结束，但没有可识别的时间。请补上时间，或删除该行。`,
+        unordered: (place) =>
+          `${place} 中成员恢复的时间，早于上文记录的失效时间。如果文件包含多台主机的日志，请在每台主机的日志上方写明主机名。如果是时钟回拨，请分别导入回拨前后的日志。`,
+      },
       errors: {
         'too-large': (maximum) => `日志解压后超过 ${number(maximum / 1e6)} MB。请只保留故障前后的部分。`,
         'too-many-members': (maximum) =>

@@ -31,12 +31,19 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
       ? `${file} 第 ${number(line)} 行的时钟回拨了 ${longDuration(backMs)}，当晚正是夏令时结束之时。此后的时间都加了 ${longDuration(addedMs)}。`
       : `${file} 第 ${number(line)} 行的时间倒退了 ${longDuration(backMs)}。可能是时钟回拨，也可能是各行顺序有误，所以该行附近的中断记录可能不准确。`,
   whichPool: '这些日志涉及多个 Gossip 池。要查看哪一个？',
-  whichDateOrder: '日志无法表明日期中年、月、日的顺序。当前假定：',
+  whichDateOrder: '日志无法表明日期中年、月、日的顺序。当前采用：',
   dateOrders: {
     'day-first': '日在前（12/03 为 3 月 12 日）',
     'month-first': '月在前（12/03 为 12 月 3 日）',
     'year-first': '年在前（25/03/12 为 2025 年 3 月 12 日）',
   },
+  checkTimes: '请确认日志中的时间',
+  dateOrder: '日期顺序',
+  zoneOf: (name) => `${name} 的时区`,
+  firstYear: '日志开始的年份',
+  clocksAgree: '时钟无误，保持原样',
+  unanswered: '请选择…',
+  proceed: '继续',
   whoWrote: (file) => `${file} 是哪台主机的日志？`,
   unmatched: (hosts) =>
     `${hosts.length > MAX_NAMED_FILES ? `${number(hosts.length)} 台主机` : `${list(hosts)} `}可能就是其他成员中的某些，只是名称不同，因而被重复画出。`,

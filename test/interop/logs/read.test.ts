@@ -485,7 +485,7 @@ describe('refusals', () => {
   test('a log without membership lines names its system', async () => {
     const text =
       'ts=2025-10-07T06:11:01.500Z caller=cluster.go:700 level=info component=cluster msg="gossip settled"'
-    expect(await refusalOf(text)).toEqual({ code: 'no-events', system: 'alertmanager' })
+    expect(await refusalOf(text)).toEqual({ code: 'no-events', system: 'alertmanager', skipped: [] })
   })
 })
 

@@ -7,6 +7,7 @@ import { unmatchedHosts } from '../../../interop/logs/members/unmatched.ts'
 import { LOG_SYSTEMS, poolName } from '../../../interop/logs/parsing/systems.ts'
 import type { Inversion } from '../../../interop/logs/time/inversions.ts'
 import { DATE_ORDERS } from '../../../interop/logs/time/time.ts'
+import { wallClock } from '../../../model/logged/text.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { Select } from '../../../ui/controls/select.tsx'
@@ -67,13 +68,9 @@ export function ImportSummary({ replay }: { readonly replay: Replay }) {
 
 /** Formats the period of the logs. The end has a date only if it is on another day. */
 function spanOf({ events, undated }: Incident): string {
-  const [from = '', to = ''] = [events[0], events.at(-1)].map((event) =>
-    new Date(event?.timeMs ?? 0)
-      .toISOString()
-      .slice(undated ? 11 : 0, 19)
-      .replace('T', '\u00a0'),
-  )
-  return `${from} – ${!undated && to.startsWith(from.slice(0, 10)) ? to.slice(11) : to} UTC`
+  const [from, to] = [wallClock(events[0]?.timeMs ?? 0), wallClock(events.at(-1)?.timeMs ?? 0)]
+  const dated = ({ date, time }: typeof from): string => (undated ? time : `${date}\u00a0${time}`)
+  return `${dated(from)} – ${to.date === from.date ? to.time : dated(to)} UTC`
 }
 
 /** Warns of files that gave no events, of lines without a time, and of clocks that went back. */

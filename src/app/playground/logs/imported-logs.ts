@@ -2,7 +2,9 @@
 import type { Corrections } from '../../../interop/logs/incident.ts'
 import type { Analysis } from '../../../interop/logs/page/calls.ts'
 import { type LogReader, startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
+import type { TimeDoubt } from '../../../interop/logs/time/doubts.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
+import { createStore, type Store } from '../../../session/store.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import type { Page } from '../../page.ts'
 import { showsOwnRun, waitForLessonToClose } from '../../route.ts'
@@ -37,6 +39,46 @@ export async function incidentFrom(page: Page, source: LogSource): Promise<Incid
   return analysis?.incident ?? null
 }
 
+export interface TimeQuestion {
+  readonly doubt: TimeDoubt
+  /** Null declines to answer. */
+  answer(change: Corrections | null): void
+}
+
+export const createTimeQuestion = (): Store<{ readonly question: TimeQuestion | null }> =>
+  createStore<{ readonly question: TimeQuestion | null }>({ question: null })
+
+/** Asks the user until no time is in doubt, and returns the incident with their answers. Null if they decline. */
+async function withoutDoubts(page: Page, source: LogSource, incident: Incident): Promise<Incident | null> {
+  const doubt = importOf(page, incident)?.doubt
+  const store = page.feature(createTimeQuestion)
+  // Newer logs replace those that are still waiting for an answer.
+  store.get().question?.answer(null)
+  if (doubt === undefined) return incident
+  const change = await new Promise<Corrections | null>((resolve) => {
+    const answer = (given: Corrections | null): void => {
+      store.set({ question: null })
+      resolve(given)
+    }
+    store.set({ question: { doubt, answer } })
+  })
+  if (change === null) return null
+  source.corrections = merged(source.corrections, change)
+  const next = await incidentFrom(page, source)
+  if (next === null) page.open({ kind: 'logs', files: source.files })
+  return next && withoutDoubts(page, source, next)
+}
+
+function merged(old: Corrections, change: Corrections): Corrections {
+  return {
+    ...old,
+    ...change,
+    writers: new Map([...(old.writers ?? []), ...(change.writers ?? [])]),
+    offsetsMs: new Map([...(old.offsetsMs ?? []), ...(change.offsetsMs ?? [])]),
+    zones: new Map([...(old.zones ?? []), ...(change.zones ?? [])]),
+  }
+}
+
 function isFrom(page: Page, source: LogSource, replay: Replay | null): boolean {
   return replay !== null && importOf(page, replay.incident)?.source === source
 }
@@ -55,7 +97,9 @@ async function showIncident(page: Page, incident: Incident): Promise<void> {
 }
 
 /** Shows an incident, and keeps its worker for as long as it is open or can be reopened. */
-export async function showImport(page: Page, source: LogSource, incident: Incident): Promise<void> {
+export async function showImport(page: Page, source: LogSource, built: Incident): Promise<void> {
+  const incident = await withoutDoubts(page, source, built)
+  if (incident === null) return source.reader.dispose()
   await showIncident(page, incident)
   // Logs are neither stored nor in the address, so leaving the page drops them, even while they are closed.
   const warn = (event: Event): void => {
@@ -83,16 +127,15 @@ export async function showSaved(page: Page, saved: Incident, corrections: Correc
 /** Adds to the corrections, and replaces the open incident unless the user has moved on by then. */
 export async function correctImport(page: Page, source: LogSource, change: Corrections): Promise<void> {
   const old = source.corrections
-  const corrections = {
-    ...old,
-    ...change,
-    writers: new Map([...(old.writers ?? []), ...(change.writers ?? [])]),
-    offsetsMs: new Map([...(old.offsetsMs ?? []), ...(change.offsetsMs ?? [])]),
-  }
+  const corrections = merged(old, change)
   source.corrections = corrections
   const incident = await incidentFrom(page, source)
   if (source.corrections !== corrections || !isFrom(page, source, page.run.store.get().replay)) return
-  if (incident) await page.run.openIncident(incident, true)
+  if (incident) {
+    const settled = await withoutDoubts(page, source, incident)
+    if (settled) await page.run.openIncident(settled, true)
+    else source.corrections = old
+  }
   // The worker is lost, so a new one starts over.
   else if (source.saved) await showSaved(page, source.saved, corrections)
   else page.open({ kind: 'logs', files: source.files })

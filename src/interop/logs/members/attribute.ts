@@ -25,6 +25,8 @@ export interface LogEvent
   readonly timeMs: number
   /** The parts that the written time lacks; see `missingParts`. */
   readonly missing: number
+  /** The abbreviation of its zone, unless the user has given that an offset. */
+  readonly zone?: string
   /** The gossip pool. One host's log can cover several: Consul's LAN, Consul's WAN and Nomad's. */
   readonly pool: LoggedSystem
   /** The name that the log gives its writer, or else the envelope's label. */
@@ -44,7 +46,7 @@ export const hostIdOf = ({ observer, line }: LogEvent): string => observer ?? li
 export function attribute(
   files: readonly (readonly LogRecord[])[],
   fileSystems: readonly (LoggedSystem | undefined)[],
-): { events: LogEvent[]; clockStep?: ClockStep }[] {
+): { events: LogEvent[]; clockStep?: ClockStep; unordered?: LogLine }[] {
   const all = files.flat()
   const isInWan = wanTest(all)
   const seen = new Set([...fileSystems, ...all.flatMap(({ system, table }) => [system, table])])
@@ -70,8 +72,8 @@ export function attribute(
       const writer = name ?? label
       return isMerged || isExported ? null : { id: `${pools[at]} ${section} ${writer}`, isOneHost: !!writer }
     })
-    const { steady, clockStep } = withSteadyClocks(labelled, clocks)
-    return { events: eventsOf(withPeerStartsInDoubt(steady), pools, writers), clockStep }
+    const { steady, ...steps } = withSteadyClocks(labelled, clocks)
+    return { events: eventsOf(withPeerStartsInDoubt(steady), pools, writers), ...steps }
   })
 }
 
@@ -303,6 +305,7 @@ function eventsOf(
       kind: actual,
       timeMs: time.ms,
       missing: time.missing,
+      zone: time.zone,
       pool,
       observer,
       isLabel: name === undefined && observer !== null,

@@ -5,11 +5,14 @@ import type { Outage } from '../findings/outages.ts'
 import type { Quote, QuoteScope } from '../findings/quotes.ts'
 import type { Corrections, Summary } from '../incident.ts'
 import type { FileSummary, Refused } from '../read.ts'
+import type { TimeDoubt } from '../time/doubts.ts'
 
 export interface Analysis extends Diagnosis {
   readonly incident: Incident
   readonly summary: Summary
   readonly files: readonly FileSummary[]
+  /** If set, the rest is built on a guess, and must not be shown. */
+  readonly doubt?: TimeDoubt
 }
 
 /** A finding as the worker sends it. Its outages are indexes into the list of outages, so that none is sent twice. */

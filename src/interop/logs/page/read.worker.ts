@@ -9,11 +9,15 @@ import { diagnose } from '../findings/findings.ts'
 import { type PlacedLine, quotesAround } from '../findings/quotes.ts'
 import { buildIncident, correctIncident } from '../incident.ts'
 import { type Logs, readLogs } from '../read.ts'
+import { timeDoubtOf } from '../time/doubts.ts'
+import { ZONE_NAMES } from '../time/zones.ts'
 import { type ReaderCalls, type ReaderEvent, SLICE_EVENTS } from './calls.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-let logs: Logs = { files: [], events: [], edges: [], others: [], writers: [] }
+let logs: Logs = { files: [], events: [], edges: [], others: [], writers: [], untimed: [] }
+/** The corrections that `logs` were read with. */
+let readWith = JSON.stringify([undefined, []])
 let source: readonly File[] = []
 let saved: Incident | undefined
 let quotable: { readonly otherLines: readonly PlacedLine[]; readonly members: Incident['members'] } = {
@@ -36,11 +40,16 @@ serveCalls<ReaderCalls>(self, {
   },
   quote: (occasion) => quotesAround(quotable.otherLines, quotable, occasion),
   async build(corrections) {
-    const { dateOrder } = corrections
-    // The order of the lines, and so their meaning, depends on their dates.
-    if (dateOrder && dateOrder !== (logs.assumedDateOrder ?? dateOrder)) {
-      const result = await readLogs(source, undefined, undefined, dateOrder)
+    const { dateOrder, zones } = corrections
+    const wanted = JSON.stringify([
+      dateOrder,
+      [...(zones ?? [])].filter(([name]) => ZONE_NAMES.includes(name)),
+    ])
+    // The order of the lines, and so their meaning, depends on their dates and zones.
+    if (wanted !== readWith) {
+      const result = await readLogs(source, undefined, undefined, dateOrder, zones)
       if (result.ok) logs = result.value
+      readWith = wanted
     }
     const { incident, summary, otherLines } = saved
       ? { ...correctIncident(saved, corrections), otherLines: [] }
@@ -61,6 +70,7 @@ serveCalls<ReaderCalls>(self, {
         outages: finding.outages.map((outage) => positions.get(outage) as number),
       })),
       files: logs.files,
+      doubt: saved ? undefined : timeDoubtOf(logs, corrections, { incident, summary, outages }),
     }
   },
 })

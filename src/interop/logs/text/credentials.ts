@@ -32,7 +32,7 @@ const PATTERNS = [
   String.raw`(?<before>:(?:thin|oci):\w{1,64}/)[^\s"]{1,256}(?=@)`,
   String.raw`(?<before>https?://)\w{20,256}(?=@)`,
   String.raw`(?<before>hooks\.slack\.com/services/|discord(?:app)?\.com/api/webhooks/|api\.telegram\.org/bot|[?&](?:key|sig)=)[\w/:%+=-]+`,
-  String.raw`(?<before>(?:authorization|cookie)${ASSIGN}(?=${QUOTE}))${QUOTED}`,
+  `(?<before>(?:authorization|cookie)${ASSIGN}(?=${QUOTE}))${QUOTED}`,
   String.raw`(?<before>authorization${ASSIGN}\[?(?:(?:basic|bearer|token|apikey|negotiate|ntlm) )?)${NO_SECRET}(?!${QUOTE}|\[)(?:(?:digest|aws4\S+) .*|${BARE})`,
   String.raw`(?<before>cookie${ASSIGN})[\w.-]+=[^\s"';]*(?:; ?[\w.-]+=[^\s"';]*)*`,
   // In YAML, an unquoted value may have spaces.

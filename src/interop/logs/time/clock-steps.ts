@@ -1,8 +1,8 @@
 /** Handles lines whose times go backwards. Events are later sorted by time, which would lose the order of the lines. */
 
 import { groupBy } from '../../../sim/core/lists.ts'
-import { isLoggedBelief } from '../../../sim/trace/incident.ts'
-import { isAccusation } from '../findings/accusations.ts'
+import { isLoggedBelief, type LogLine } from '../../../sim/trace/incident.ts'
+import { EPISODE_GAP_MS, isAccusation } from '../findings/accusations.ts'
 import type { LogRecord } from '../parsing/parse.ts'
 import { endsSummerTime, HOUR_MS, type LogTime, wrapsAround } from './time.ts'
 
@@ -43,14 +43,16 @@ export function oldestFirst(records: readonly LogRecord[]): readonly LogRecord[]
 
 /**
  * Returns the corrected records, and the first step back to warn about. `clocks` has an entry for each record. It is
- * null where the order of the lines means nothing, as in a merged file or an export.
+ * null where the order of the lines means nothing, as in a merged file or an export. `unordered` is a member's return
+ * that cannot be placed before or after its failure.
  */
 export function withSteadyClocks(
   records: readonly LogRecord[],
   clocks: readonly (Clock | null)[],
-): { steady: LogRecord[]; clockStep?: ClockStep } {
+): { steady: LogRecord[]; clockStep?: ClockStep; unordered?: LogLine } {
   const steady = [...records]
   let clockStep: ClockStep | undefined
+  let unordered: LogLine | undefined
   const timed = [...records.keys()].filter((index) => records[index]?.time && clocks[index])
   // Times in different formats may be in different zones, so they are not compared.
   for (const own of groupBy(timed, (at) => `${clocks[at]?.id} ${records[at]?.time?.missing}`).values()) {
@@ -66,13 +68,18 @@ export function withSteadyClocks(
     const isClockChange = steps.length === 1 && backMs <= HOUR_MS
     const isSummerEnd = isClockChange && step.isSummerEnd
     clockStep ??= { line, backMs, addedMs: isSummerEnd ? HOUR_MS : 0 }
-    if (!isSummerEnd && !(isClockChange && clocks[own[0] as number]?.isOneHost)) continue
+    if (!isSummerEnd && !(isClockChange && clocks[own[0] as number]?.isOneHost)) {
+      const parts = [0, ...steps.map((one) => one.at)].map((from, part) => lines.slice(from, steps[part]?.at))
+      for (let part = 1; part < parts.length; part++)
+        unordered ??= hiddenReturn(parts[part - 1] as Timed[], parts[part] as Timed[])
+      continue
+    }
     const moved = isSummerEnd
       ? after.map((one) => withTime(one, one.time.ms + HOUR_MS))
       : keptInOrder(before, after)
     for (const [offset, record] of moved.entries()) steady[own[at + offset] as number] = record
   }
-  return { steady, clockStep }
+  return { steady, clockStep, unordered }
 }
 
 function stepsIn(lines: readonly Timed[]) {
@@ -82,6 +89,31 @@ function stepsIn(lines: readonly Timed[]) {
     if (backMs <= JITTER_MS || wrapsAround(time, backMs)) return []
     return { at, line: line.number, backMs, isSummerEnd: endsSummerTime(time, previousMs) }
   })
+}
+
+/**
+ * Finds a return after a step back that sorting by time would put before the failure above it. In logs that were joined
+ * end to end, such a line is older than the whole first part, or the first part has it too.
+ */
+function hiddenReturn(before: readonly Timed[], after: readonly Timed[]): LogLine | undefined {
+  const beliefsIn = (lines: readonly Timed[]) =>
+    groupBy(
+      lines.filter(({ kind }) => isLoggedBelief(kind)),
+      ({ subject }) => subject ?? '',
+    )
+  const earlier = beliefsIn(before)
+  for (const [subject, [{ kind, time, line }, next]] of beliefsIn(after) as Map<string, [Timed, Timed?]>) {
+    const above = earlier.get(subject) ?? []
+    const last = above.at(-1)
+    if (kind !== 'live' || last === undefined || !isAccusation(last.kind)) continue
+    const isHidden = time.ms > (before[0] as Timed).time.ms && time.ms < last.time.ms
+    const isRepeat = above.some(
+      (one) => one.kind === 'live' && Math.abs(one.time.ms - time.ms) <= EPISODE_GAP_MS,
+    )
+    const isAccusedToo = next !== undefined && Math.abs(next.time.ms - last.time.ms) <= EPISODE_GAP_MS
+    if (isHidden && !isRepeat && !isAccusedToo) return line
+  }
+  return undefined
 }
 
 const withTime = (record: Timed, ms: number): Timed => ({ ...record, time: { ...record.time, ms } })

@@ -1,4 +1,5 @@
 /** Finds the time of a log line, wherever its envelopes put it. */
+import { minutesOfName, ZONE_NAMES, type Zones } from './zones.ts'
 
 /** The parts that a written time can lack, most important first. */
 const TIME_PARTS = ['date', 'year', 'zone', 'fraction'] as const
@@ -14,8 +15,8 @@ export interface LogTime {
   readonly missing: number
   /** For a date such as 12/03/2025 or 25/03/04: the time under each order that gives a valid date. */
   readonly readings?: Readonly<Partial<Record<DateOrder, number>>>
-  /** The zone as it was written, if it is one of these two; see `inPacificTime`. */
-  readonly pacific?: 'PST' | 'PDT'
+  /** The zone's abbreviation, if it has one. An ambiguous one counts as a missing zone. */
+  readonly zone?: string
 }
 
 export const DATE_ORDERS = ['day-first', 'month-first', 'year-first'] as const
@@ -36,22 +37,15 @@ export function dateOrderIn(line: string): DateOrder | undefined {
 const bitOf = (part: TimePart): number => 8 >> TIME_PARTS.indexOf(part)
 export const missingParts = (missing: number): TimePart[] =>
   TIME_PARTS.filter((part) => missing & bitOf(part))
-export const lacksZone = ({ missing }: LogTime): boolean => (missing & bitOf('zone')) !== 0
+export const lacks = (missing: number, part: TimePart): boolean => (missing & bitOf(part)) !== 0
+export const lacksZone = ({ missing }: LogTime): boolean => lacks(missing, 'zone')
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 export const MONTH = `(?:${MONTHS.join('|')})`
 
-/** Hours east of UTC. Null for a name that several widely used zones share. */
-// biome-ignore format: one line for each region.
-const ZONE_HOURS: Readonly<Record<string, number | null>> = {
-  WET: 0, WEST: 1, BST: 1, CET: 1, CEST: 2, EET: 2, EEST: 3, MSK: 3,
-  EST: -5, EDT: -4, CST: null, CDT: null, MST: -7, MDT: -6, PST: null, PDT: -7,
-  IST: null, HKT: 8, JST: 9, KST: 9, AWST: 8, AEST: 10, AEDT: 11, NZST: 12, NZDT: 13,
-}
-
 const OFFSET = String.raw`[+-]\d\d(?::?\d\d)?(?!\d)`
 /** A zone's name. It is not matched after syslog's time, where a word such as WEST is the host's name. */
-const ZONE_NAME = String.raw` (?<!${MONTH} {1,2}\d\d? [\d:.]{8,15} )(?:${Object.keys(ZONE_HOURS).join('|')})(?![\w.-])`
+const ZONE_NAME = String.raw` (?<!${MONTH} {1,2}\d\d? [\d:.]{8,15} )(?:${ZONE_NAMES.join('|')})(?![\w.-])`
 const ZONE = String.raw`Z|${OFFSET}| [+-]\d\d:?\d\d(?!\d)| (?:UTC|GMT)(?:${OFFSET})?|${ZONE_NAME}`
 const CLOCK = new RegExp(
   String.raw`(?<!\d|\d:)(\d\d?):([0-5]\d):([0-5]\d|60)(?:[.,](\d{1,9}))?(?!\d|:\d)( [AP]M\b)?(${ZONE})?`,
@@ -106,10 +100,10 @@ function timeAt(
     (bits, part) => (given[part] === undefined ? bits | bitOf(part) : bits),
     0,
   )
-  const pacific = zone === ' PST' ? 'PST' : zone === ' PDT' ? 'PDT' : undefined
+  const name = zone && zoneNameOf(zone)
   if (date?.first === undefined) {
     const ms = midnightOf(date?.year, date?.month, date?.day) + clockMs
-    return Number.isNaN(ms) ? null : { ms, missing, pacific }
+    return Number.isNaN(ms) ? null : { ms, missing, zone: name }
   }
   const midnights = {
     'month-first': date.dot ? NaN : midnightOf(date.third, date.first, date.second),
@@ -120,7 +114,9 @@ function timeAt(
   const readings = Object.entries(midnights)
     .filter(([, midnight]) => !Number.isNaN(midnight))
     .map(([order, midnight]) => [order, midnight + clockMs] as const)
-  return readings[0] ? { ms: readings[0][1], missing, pacific, readings: Object.fromEntries(readings) } : null
+  return readings[0]
+    ? { ms: readings[0][1], missing, zone: name, readings: Object.fromEntries(readings) }
+    : null
 }
 
 /** Returns NaN if there is no such date. A year of two digits is in this century. */
@@ -134,12 +130,15 @@ function midnightOf(year = '2000', writtenMonth = '1', day = '1'): number {
 // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
 const dateAt = (ms: number) => new Date(ms)
 export const yearOf = (ms: number): number => dateAt(ms).getUTCFullYear()
+export const inYear = (ms: number, year: number): number => dateAt(ms).setUTCFullYear(year)
 export const isoOf = (ms: number): string => dateAt(ms).toISOString()
+
+const zoneNameOf = (zone: string): string | undefined => /^ (?!UTC|GMT)([A-Za-z]+)$/.exec(zone)?.[1]
 
 /** Undefined if the zone is ambiguous. */
 function minutesEast(zone: string): number | undefined {
-  const named = ZONE_HOURS[zone.trim()]
-  if (named !== undefined) return named === null ? undefined : named * 60
+  const name = zoneNameOf(zone)
+  if (name !== undefined) return minutesOfName(name)
   const [, sign, hours = 0, minutes = 0] = /([+-])(\d\d):?(\d\d)?/.exec(zone) ?? []
   return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes))
 }
@@ -152,11 +151,15 @@ const TIME_BEFORE_ZONE_NAME = new RegExp(
 export const withoutZoneName = (line: string): string => line.replace(TIME_BEFORE_ZONE_NAME, '$1')
 
 export const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
+export const DAY_MS = 24 * HOUR_MS
 
-/** PST may be Pacific or Philippine time, so it is read as UTC. Logs that also have PDT are Pacific, and get this correction. */
-export const inPacificTime = (time: LogTime): LogTime =>
-  time.pacific === 'PST' ? { ms: time.ms + 8 * HOUR_MS, missing: time.missing & ~bitOf('zone') } : time
+/** Applies the offset that is given for a time's abbreviation, in place of the usual one. */
+export function inZone(time: LogTime, zones: Zones): LogTime {
+  const minutes = time.zone === undefined ? undefined : zones.get(time.zone)
+  if (minutes === undefined) return time
+  const usualMinutes = minutesOfName(time.zone as string) ?? 0
+  return { ms: time.ms + (usualMinutes - minutes) * 60_000, missing: time.missing & ~bitOf('zone') }
+}
 
 /**
  * Whether a step back is the end of summer time, when a local clock repeats one hour of a Sunday night. Europe and North
@@ -187,8 +190,8 @@ export function completeTime({ ms, missing }: LogTime, nearbyMs: number, follows
   if (missing & bitOf('date')) return ms + Math.ceil((nearbyMs - ms) / DAY_MS - backShare) * DAY_MS
   const earliestMs = nearbyMs - backShare * 365 * DAY_MS
   const year = yearOf(earliestMs)
-  const moved = dateAt(ms).setUTCFullYear(year)
-  return moved >= earliestMs ? moved : dateAt(ms).setUTCFullYear(year + 1)
+  const moved = inYear(ms, year)
+  return moved >= earliestMs ? moved : inYear(ms, year + 1)
 }
 
 const ZONE_STEP_MS = HOUR_MS / 4

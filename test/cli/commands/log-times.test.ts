@@ -1,0 +1,171 @@
+/** `logs` does not guess a time that an outage depends on. It names the line, and the option that settles it. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { cli } from '../../support/cli.ts'
+
+const ZONES = fileURLToPath(new URL('./log-zones', import.meta.url))
+
+const serf = (time, what, name = 'cedar') => `${time} [INFO] serf: EventMember${what}: ${name} 10.0.0.3`
+/** An outage of 30 s. `#` in the time stands for the seconds. */
+const outage = (time, name?) => [
+  serf(time.replace('#', '00'), 'Failed', name),
+  serf(time.replace('#', '30'), 'Join', name),
+]
+const IN_UTC = outage('2026-03-04T09:10:#Z')
+const ONE = [['2026-03-04T09:10:00.000Z', 30_000]]
+
+/** Reads the lines of each host, and returns the outages as start and length. */
+async function read(hosts: Record<string, string[]>, ...flags: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'logs-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const [host, lines] of Object.entries(hosts))
+    writeFileSync(join(folder, `${host}.log`), [`${host}:`, ...lines].join('\n'))
+  const { stdout, stderr } = await cli(['logs', folder, '--json', ...flags])
+  const report = stdout ? JSON.parse(stdout) : undefined
+  return { report, stderr, outages: report?.outages.map(({ start, durationMs }) => [start, durationMs]) }
+}
+
+describe('zones', () => {
+  test('CST beside UTC is refused, and the suggested option gives one outage', async () => {
+    const { stdout, stderr, code } = await cli(['logs', ZONES])
+    expect([stdout, code]).toEqual(['', 2])
+    expect(stderr).toMatch(/time zone CST at .*alder\.log:1 is ambiguous.* add --zone CST=\+08:00\./)
+    const settled = await cli(['logs', ZONES, '--zone', 'CST=+08:00'])
+    expect(settled.stdout).toMatch(
+      /Outages: +1 \(times in UTC\)\n.*\n +cedar +09:10:00 +30 s +dead +alder and birch/,
+    )
+    expect(settled.stdout).not.toContain('no time zone')
+  })
+
+  test.each([
+    ['2026-03-04 03:10:# CST', 'CST=-06:00'],
+    ['2026-03-04 14:40:# IST', 'IST=+05:30'],
+    ['2026-03-04 01:10:# PST', 'PST=-08:00'],
+    ['2026-03-04 12:10:# AST', 'AST=+03:00'],
+    ['2026-03-04 14:10:# UZT', 'UZT=+05:00'],
+    // Bangladesh, not Britain.
+    ['2026-03-04 15:10:# BST', 'BST=+06:00'],
+    ['2026-03-04 17:10:# XYZ', 'alder=+08:00'],
+    ['2026/03/04 17:10:#', 'alder=+08:00'],
+    ['Mar  4 04:10:#', 'alder=-05:00'],
+  ])('%s needs --zone %s', async (time, zone) => {
+    const hosts = { alder: outage(time), birch: IN_UTC }
+    const { outages, stderr } = await read(hosts)
+    expect(outages).toBeUndefined()
+    expect(stderr).toContain(`--zone ${zone}`)
+    expect(stderr).toContain('alder.log:2')
+    expect((await read(hosts, `--zone=${zone}`)).outages).toEqual(ONE)
+  })
+
+  test.each([
+    '2026-03-04 17:10:# SGT',
+    '2026-03-04 18:40:# ACST',
+    '2026-03-04 17:10:# +0800 CST',
+    '2026/03/04 09:10:#',
+  ])('%s is read beside UTC', async (time) =>
+    expect((await read({ alder: outage(time), birch: IN_UTC })).outages).toEqual(ONE),
+  )
+
+  test('an ambiguous zone alone is refused without a suggestion', async () => {
+    expect((await read({ alder: outage('2026-03-04 17:10:# CST') })).stderr).toContain('--zone CST=OFFSET')
+  })
+
+  test.each(['2026-03-04 17:10:# CST', '2026/03/04 17:10:#'])('--offset settles %s too', async (time) => {
+    expect((await read({ alder: outage(time), birch: IN_UTC }, '--offset=alder=-8h')).outages).toEqual(ONE)
+  })
+
+  test('hosts without zones are refused only if they log one outage a zone apart, and are named together', async () => {
+    const [alder, local] = [outage('2026/03/04 09:10:#'), outage('2026/03/04 17:10:#')]
+    expect((await read({ alder, birch: local, elm: local })).stderr).toContain(
+      '--zone birch=+08:00 --zone elm=+08:00',
+    )
+    expect((await read({ alder, birch: local }, '--zone=birch=+8')).outages).toEqual(ONE)
+    expect((await read({ alder, birch: outage('2026/03/04 17:22:#') })).outages).toHaveLength(2)
+    const both = [...alder, ...local]
+    expect((await read({ alder: both, birch: both })).outages).toHaveLength(2)
+  })
+
+  test('a time without a zone is refused beside UTC if nothing confirms it', async () => {
+    const hosts = { alder: outage('2026/03/04 17:22:#', 'elm'), birch: IN_UTC }
+    expect((await read(hosts)).stderr).toContain('--zone alder=OFFSET')
+    expect((await read(hosts, '--zone=alder=UTC')).outages).toHaveLength(2)
+  })
+
+  test('a host’s zone also applies to the lines that are quoted', async () => {
+    const alder = ['2026/03/04 17:09:55 [WARN] app: disk is full', ...outage('2026/03/04 17:10:#')]
+    const { report } = await read({ alder, birch: IN_UTC }, '--zone=alder=+08:00')
+    expect(report.outages[0].otherLines).toMatchObject([{ text: alder[0] }])
+  })
+
+  test.each([
+    ['--zone=CST=8', '--zone needs an offset'],
+    ['--zone=CST=+25:00', '--zone needs an offset'],
+    ['--zone=oak=+08:00', 'No host is called oak'],
+    ['--year=26', '--year needs a year'],
+  ])('%s is refused', async (flag, message) =>
+    expect((await cli(['logs', ZONES, flag])).stderr).toContain(message),
+  )
+})
+
+describe('dates', () => {
+  test('a date that nothing decides is refused', async () => {
+    const alder = outage('04/03/2026 09:10:#')
+    expect((await read({ alder })).stderr).toMatch(
+      /alder\.log:2 is ambiguous.*--dates day-first or --dates month-first/,
+    )
+    expect((await read({ alder }, '--dates=day-first')).outages).toEqual(ONE)
+    expect((await read({ alder, birch: IN_UTC })).outages).toEqual(ONE)
+  })
+
+  test('an outage from February into March needs its year', async () => {
+    const alder = [serf('Feb 28 23:59:50', 'Failed'), serf('Mar  1 00:00:10', 'Join')]
+    expect((await read({ alder })).stderr).toMatch(/alder\.log:3 has no year.*--year/)
+    expect((await read({ alder }, '--year=2026')).outages).toEqual([['2026-02-28T23:59:50.000Z', 20_000]])
+    expect((await read({ alder }, '--year=2024')).outages).toEqual([['2024-02-28T23:59:50.000Z', 86_420_000]])
+  })
+
+  test('the events take a missing year from the other lines, as the outages do', async () => {
+    const { report } = await read({ alder: outage('Mar  4 09:10:#'), birch: IN_UTC })
+    expect(report.events.map(({ time }) => time.slice(0, 4))).toEqual(['2026', '2026', '2026', '2026'])
+  })
+
+  test('the text shows no year and no zone that the logs do not give', async () => {
+    const { stdout } = await cli('logs -', { stdin: outage('Mar  4 09:10:#').join('\n') })
+    expect(stdout).toContain('Time:     03-04T09:10:00.000 to 03-04T09:10:30.000\n')
+    expect(stdout).toContain('(times as logged)')
+  })
+})
+
+test('a clock that splits an outage in two is refused, until an offset says whether it is wrong', async () => {
+  const refuting = (time) => `2026-03-04T${time}Z [WARN] memberlist: Refuting a dead message (from: alder)`
+  const hosts = { alder: IN_UTC, cedar: [refuting('09:09:00')] }
+  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*--offset cedar=60s or more, or --offset cedar=0s/)
+  expect((await read(hosts, '--offset=cedar=60s')).outages).toEqual(ONE)
+  expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
+  expect((await read({ ...hosts, cedar: ['09:09:00', '09:10:29'].map(refuting) })).outages).toHaveLength(2)
+  expect((await read({ ...hosts, cedar: [refuting('08:03:00')] })).outages).toHaveLength(2)
+})
+
+describe('lines that cannot be placed', () => {
+  const [failed, joined] = IN_UTC
+
+  test('one without a time is refused only if an outage depends on it', async () => {
+    expect((await read({ alder: [failed, serf('', 'Join')] })).stderr).toMatch(/alder\.log:3 begins or ends/)
+    expect((await read({ alder: [...IN_UTC, serf('', 'Failed', 'elm')] })).stderr).toContain('alder.log:4')
+    expect((await read({ alder: [serf('', 'Join'), failed] })).outages).toHaveLength(1)
+    expect((await read({ alder: [serf('', 'Failed'), joined], birch: IN_UTC })).outages).toEqual(ONE)
+  })
+
+  test('a return that a step back hides is refused, unlike logs that were joined', async () => {
+    const at = (time, what, name?) => serf(`2026/03/04 ${time}:00`, what, name)
+    const first = [at('14:00', 'Join'), at('14:10', 'Failed')]
+    const run = (...lines) =>
+      cli('logs -', { stdin: [...first, ...lines, at('14:20', 'Join', 'elm')].join('\n') })
+    expect((await run(at('14:05', 'Join'))).stderr).toContain('standard input:3 comes back at a time before')
+    expect((await run(at('14:01', 'Join'))).stdout).toContain('to the end')
+    expect((await run(at('14:05', 'Join'), at('14:10', 'Failed'))).stdout).toContain('to the end')
+  })
+})
