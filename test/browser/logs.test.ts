@@ -145,7 +145,7 @@ test('an ambiguous zone is asked about before anything is replayed, and the outa
       content: readFileSync(inProject(`${folder}/${name}`)),
     }))
   await openPage(page)
-  const own = await call(page, 'scenario')
+  const own = await call(page, 'load', { nodes: 5 })
   await call(page, 'twin', { ...own, params: { ...own.params, tFailMs: 3000 } })
   await drop(page, filesIn('test/cli/commands/log-zones'))
   const dialog = page.getByRole('dialog')
@@ -154,7 +154,7 @@ test('an ambiguous zone is asked about before anything is replayed, and the outa
   expect(await violations(page)).toEqual([])
   await dialog.getByLabel('Time zone of CST').selectOption({ label: 'UTC+08:00' })
   await dialog.getByRole('button', { name: 'Continue' }).click()
-  await expect(page.locator('.outage')).toHaveText([/cedar.*09:10:00.*30 s.*alder and birch/])
+  await expect(page.locator('.outage')).toHaveText([/cedar.*09:10:00.*30\ss.*alder and birch/])
 
   await drop(page, filesIn('test/cli/commands/private-logs'))
   await expect(page.getByText('Skipped agent.hcl, which has no log lines.')).toBeVisible()

@@ -41,7 +41,7 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
       'month-first': 'Month first (12/03 is 3 December)',
       'year-first': 'Year first (25/03/12 is 12 March 2025)',
     },
-    checkTimes: 'Check the times in these logs',
+    checkTimes: 'Check the times',
     dateOrder: 'Order of dates',
     zoneOf: (name: string): string => `Time zone of ${name}`,
     firstYear: 'Year in which the logs begin',

@@ -77,6 +77,11 @@ describe('zones', () => {
     expect((await read({ alder: outage(time), birch: IN_UTC }, '--offset=alder=-8h')).outages).toEqual(ONE)
   })
 
+  test('a large offset for one host raises no question about the others', async () => {
+    const alder = outage('2026/03/04 09:10:#')
+    expect((await read({ alder, birch: alder }, '--offset=birch=1h')).outages).toHaveLength(2)
+  })
+
   test('hosts without zones are refused only if they log one outage a zone apart, and are named together', async () => {
     const [alder, local] = [outage('2026/03/04 09:10:#'), outage('2026/03/04 17:10:#')]
     expect((await read({ alder, birch: local, elm: local })).stderr).toContain(

@@ -4,7 +4,8 @@ const MASK = '***'
 
 /** The end of a name whose value is secret. `token` is singular, because Cassandra's and Loki's `tokens` are ring positions. */
 const SECRET_NAME = [
-  'pass(?:word|wd|phrase|code)s?|(?<![a-z])pass(?!: \\d+\\b)|(?:require|store|key|db)pass|pwd(?!=/)',
+  'pass(?:word|wd|phrase|code)s?|(?<![a-z])pass(?!: \\d+\\b)|(?:require|store|key|db)pass|pwd(?!=/)|(?<![a-z])pw',
+  '(?:password|secret|token)(?:\\d+|_(?!file|path|dir|name|ttl|type|count|length|url|expir|accessor|range|metadata)\\w{1,32})',
   'secrets?(?:[_-]?(?:id|string|value))?|credentials?|creds',
   'token|jwt|(?<![a-z])auth(?!:)|masterauth|signature|session[_-]?id',
   'encrypt|(?:api|access|account|app|auth|client|encrypt(?:ion)?|gossip|licen[cs]e|master|private|secret|shared|signing|ssh|tls|unseal)[_. -]?keys?(?:[_-]?(?:id|data|base))?',
@@ -20,13 +21,14 @@ const VALUE = String.raw`(?:${QUOTED}|\[[^\]]*\]|${BARE})`
 const ASSIGN = String.raw`(?:${QUOTE})?\s*(?:=>|:=|[=:])\s*`
 /** What follows a name in prose, as in "invalid token: not found", or stands for no value. */
 const NO_SECRET = String.raw`(?!(?:true|false|null|none|nil|yes|no|not|failed|error|invalid|missing|expired|permission|unable|cannot|<\w+>)(?:[\s,;}]|$)|${QUOTE}${QUOTE}(?![^\s,;}])|\{[\s"\\]|\d{4}[-/]\d\d[-/]|\s)`
+const RANDOM = String.raw`(?=[^\s\d]{0,64}\d)(?=[^\sa-z]{0,64}[a-z])`
 
 /** In each pattern, `before` is kept and the rest of the match is masked. */
 const PATTERNS = [
   // A private key on one line, with escaped line breaks.
   String.raw`(?<before>-----BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----)[^"]+?(?=-----END|\\*"|$)`,
   // A password may itself contain an @ or a slash. Akka's addresses have a user but no password.
-  String.raw`(?<before>://[^\s:/@"]{0,128}:)(?!\d{1,5}(?:[/,;)\]]|$))[^\s"]{1,256}(?=@[\w\[])`,
+  String.raw`(?<before>:(?:\\?/){2}[^\s:/@"]{0,128}:)(?!\d{1,5}(?:[/,;)\]]|$))[^\s"]{1,256}(?=@[\w\[])`,
   // The same without a scheme, as Go's MySQL driver and Oracle's write it.
   String.raw`(?<before>\w:)[^\s:"]{1,256}(?=@(?:tcp|unix)\()`,
   String.raw`(?<before>:(?:thin|oci):\w{1,64}/)[^\s"]{1,256}(?=@)`,
@@ -35,6 +37,13 @@ const PATTERNS = [
   `(?<before>(?:authorization|cookie)${ASSIGN}(?=${QUOTE}))${QUOTED}`,
   String.raw`(?<before>authorization${ASSIGN}\[?(?:(?:basic|bearer|token|apikey|negotiate|ntlm) )?)${NO_SECRET}(?!${QUOTE}|\[)(?:(?:digest|aws4\S+) .*|${BARE})`,
   String.raw`(?<before>cookie${ASSIGN})[\w.-]+=[^\s"';]*(?:; ?[\w.-]+=[^\s"';]*)*`,
+  // Without a sign between them, only a letter with a digit tells a value from the next word.
+  String.raw`(?<before>\b(?:password|passphrase|token|api[_ -]?key) (?:is )?)${RANDOM}[\w+/=!@#$%^*-]{6,}`,
+  // A plain `key` is usually a cache's or a KV store's.
+  String.raw`(?<before>(?<![\w-])key${ASSIGN}(?=(?:${QUOTE})?${RANDOM}[a-z\d+/]{20}))(?![\w-]+/[a-z]+/)${VALUE}`,
+  // The same inside a URL's query.
+  String.raw`(?<before>%3A%2F%2F[\w.-]{0,128}%3A)[^\s&"]{1,256}(?=%40)`,
+  String.raw`(?<before>(?:${SECRET_NAME})%3D)(?:(?!%26)[^\s&"])+`,
   // In YAML, an unquoted value may have spaces.
   `(?<before>^[\\w.-]*?(?:${SECRET_NAME}): +)${NO_SECRET}[^"'].*`,
   `(?<before>(?:${SECRET_NAME})${ASSIGN})${NO_SECRET}${VALUE}`,
@@ -50,6 +59,7 @@ const CASE_SENSITIVE_PATTERNS = [
   String.raw`(?<before>\b(?:[Bb]earer|Basic) )(?=[\w.~+/-]+[\dA-Z=_-])[\w.~+/=-]{7,}`,
   // An environment variable. In lower case, a key is usually a cache's or a KV store's.
   `(?<before>_KEY${ASSIGN})${NO_SECRET}${VALUE}`,
+  `(?<before>"(?:AUTH|auth)"(?: "[^"]*"(?= "))? )${QUOTED}`, // Redis's MONITOR
   String.raw`(?<before>\b(?:mysql|mariadb)\w*\b.{0,300}? -p)${VALUE}`,
 ]
 const RULES = [
@@ -72,7 +82,7 @@ const TOKENS = new RegExp(
 
 /** A fast test that most membership lines fail. Every match of `RULES` contains one of these. */
 const HINT =
-  /pass|pwd|secret|cred|token|jwt|auth|sig|session|encrypt|key|cookie|bearer|basic|identified|:(?!\/\/)\S{1,256}@|http|hooks|telegram|curl|-cli|cqlsh|login|nodetool|mysql|mariadb/i
+  /pass|pw|%40|secret|cred|token|jwt|auth|sig|session|encrypt|key|cookie|bearer|basic|identified|:(?!\/\/)\S{1,256}@|http|hooks|telegram|curl|-cli|cqlsh|login|nodetool|mysql|mariadb/i
 
 export function maskCredentials(line: string): string {
   const text = line.replace(TOKENS, MASK)

@@ -44,12 +44,11 @@ export function timeDoubtOf(logs: Logs, corrections: Corrections, reading: Readi
   if (logs.undecidedDates) return { kind: 'dates', ...logs.undecidedDates }
   if (logs.unorderedLine) return { kind: 'unordered', line: logs.unorderedLine }
   const events = correctedEvents(logs, { ...corrections, pool: undefined })
-  // An offset of this size was given for the zone, not for a clock that is slightly wrong.
-  const isOpen = ({ host, missing }: Event): boolean =>
-    lacks(missing, 'zone') &&
-    !corrections.zones?.has(host) &&
-    Math.abs(corrections.offsetsMs?.get(host) ?? 0) < ZONE_STEP_MS
-  const pools = [...groupBy(events, ({ pool }) => pool).values()]
+  const { zones, offsetsMs } = corrections
+  const isOpen = ({ host, missing }: Event): boolean => lacks(missing, 'zone') && !zones?.has(host)
+  // With an offset of this size, the user has placed the host's times themselves.
+  const unmoved = events.filter(({ host }) => Math.abs(offsetsMs?.get(host) ?? 0) < ZONE_STEP_MS)
+  const pools = [...groupBy(unmoved, ({ pool }) => pool).values()]
   return (
     untimedDoubt(logs, events) ??
     pools.map((own) => nameDoubt(own, isOpen) ?? hostDoubt(own, isOpen)).find(Boolean) ??
