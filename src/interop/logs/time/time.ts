@@ -46,7 +46,9 @@ export const MONTH = `(?:${MONTHS.join('|')})`
 const OFFSET = String.raw`[+-]\d\d(?::?\d\d)?(?!\d)`
 /** A zone's name. It is not matched after syslog's time, where a word such as WEST is the host's name. */
 const ZONE_NAME = String.raw` (?<!${MONTH} {1,2}\d\d? [\d:.]{8,15} )(?:${ZONE_NAMES.join('|')})(?![\w.-])`
-const ZONE = String.raw`Z|${OFFSET}| [+-]\d\d:?\d\d(?!\d)| (?:UTC|GMT)(?:${OFFSET})?|${ZONE_NAME}`
+/** What `date` and journalctl print for a zone that has no abbreviation. */
+const HOURS_ONLY = String.raw` [+-](?:0\d|1[0-4])(?![\w.:])`
+const ZONE = String.raw`Z|${OFFSET}| [+-]\d\d:?\d\d(?!\d)|${HOURS_ONLY}| (?:UTC|GMT)(?:[+-]\d\d?(?::?\d\d)?(?!\d))?|${ZONE_NAME}|(?: \()?(?:${ZONE_NAMES.join('|')})\b`
 const CLOCK = new RegExp(
   String.raw`(?<!\d|\d:)(\d\d?):([0-5]\d):([0-5]\d|60)(?:[.,](\d{1,9}))?(?!\d|:\d)( [AP]M\b)?(${ZONE})?`,
   'g',
@@ -133,13 +135,13 @@ export const yearOf = (ms: number): number => dateAt(ms).getUTCFullYear()
 export const inYear = (ms: number, year: number): number => dateAt(ms).setUTCFullYear(year)
 export const isoOf = (ms: number): string => dateAt(ms).toISOString()
 
-const zoneNameOf = (zone: string): string | undefined => /^ (?!UTC|GMT)([A-Za-z]+)$/.exec(zone)?.[1]
+const zoneNameOf = (zone: string): string | undefined => /^[ (]*(?!UTC|GMT)([A-Za-z]{3,})$/.exec(zone)?.[1]
 
 /** Undefined if the zone is ambiguous. */
 function minutesEast(zone: string): number | undefined {
   const name = zoneNameOf(zone)
   if (name !== undefined) return minutesOfName(name)
-  const [, sign, hours = 0, minutes = 0] = /([+-])(\d\d):?(\d\d)?/.exec(zone) ?? []
+  const [, sign, hours = 0, minutes = 0] = /([+-])(\d\d?):?(\d\d)?$/.exec(zone) ?? []
   return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes))
 }
 
