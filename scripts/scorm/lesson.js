@@ -140,8 +140,14 @@ const readPlace = () => {
 }
 
 const hasText = (record) => typeof record?.practice === 'string'
-const withTextOf = ({ practice, practiceVersion }, record) => ({ ...record, practice, practiceVersion })
-const withoutText = (record) => (hasText(record) ? { ...record, practice: undefined } : record)
+const withTextOf = ({ practice, submitted, practiceVersion }, record) => ({
+  ...record,
+  practice,
+  submitted,
+  practiceVersion,
+})
+const withoutText = (record) =>
+  hasText(record) ? { ...record, practice: undefined, submitted: undefined } : record
 
 /** Returns JSON in ASCII, which has the same length whether a platform counts characters or bytes. */
 const toAsciiJson = (value) =>

@@ -259,6 +259,17 @@ test('a spare copy in another entry erases neither the accepted answer nor an ed
   expect(JSON.parse(here.get(`${ANSWERS}clock`)).practice).toBe(long)
 })
 
+test('a first answer travels with the text that replaced it, and a long one pushes out no prediction', () => {
+  const changed = { ...written('No'), submitted: 'Yes' }
+  const there = new Map()
+  launch('?lesson=clock', there, launch('?lesson=clock', storageWith({ clock: changed })).stop()).stop()
+  expect(JSON.parse(there.get(`${ANSWERS}clock`))).toEqual(changed)
+
+  const long = launch('?lesson=clock', storageWith({ clock: { ...changed, submitted: 'x'.repeat(5000) } }))
+  expect(JSON.parse(long.stop().suspend_data).answers.clock).toEqual(written(undefined))
+  expect(long.notice.textContent).toContain('Clock skew')
+})
+
 test('the result of a slider task comes back together with the answer to the task that it replaced', () => {
   const before = launch('?lesson=pause', storageWith({ pause: written('no') })).stop()
   const after = launch(

@@ -13,53 +13,77 @@ import {
   isStoredAnswer,
   type PracticeResult,
   type StoredAnswer,
-  type StoredAnswers,
+  type StoredWork,
   versionOf,
 } from './course/answered.ts'
-import type { AnsweredVersion } from './course/practice-versions.ts'
-import type { LessonState } from './lesson-state.ts'
 
-/**
- * Lists each question with the student's guess and the actual result, and then the closing exercise. `stored` includes
- * the answers of earlier visits, and `earlier` has those to earlier versions of the questions.
- */
+interface TitledLesson {
+  readonly title: string
+  readonly lesson: Lesson
+  readonly texts: LessonText
+}
+
+/** The words of one version of a question. */
+type Wording = Pick<QuestionText, 'choices' | 'events' | 'happened'>
+
+/** Lists each question with the student's predictions and the result that they saw, and then the closing exercise. */
 export function formatAnswers(
-  { questions, practice: { isOptional } }: Lesson,
-  texts: LessonText,
-  { guesses, outcomes, isFinished }: Pick<LessonState, 'guesses' | 'outcomes' | 'isFinished'>,
+  { title, lesson, texts }: TitledLesson,
+  work: StoredWork,
+  isFinished: boolean,
   messages: Messages,
-  stored: StoredAnswers = [],
-  practice: PracticeResult = '',
-  version: AnsweredVersion = 'current',
-  earlier: StoredAnswers = [],
-  replaced: EarlierPractice | null = null,
 ): string {
-  const parts = questions.flatMap((question, i) => {
+  const { lessons, course } = messages
+  const parts = lesson.questions.flatMap((question, i) => {
     if (question.form.kind === 'none') return []
     const text = texts.questions[i] as QuestionText
-    const guess = guesses[i] ?? null
-    const outcome = outcomes[i]
-    // A question that was not run in this visit may have been answered in one that left no record.
-    const noGuess = outcome || stored[i] ? messages.lessons.noGuess : messages.lessons.noRecord
-    const expected = guess ? messages.lessons.youSaid(formatGuess(question, guess, text, messages)) : noGuess
-    const figures = outcome?.didHappen ? outcome.figures : stored[i]?.figures
-    const happened = figures ? fillFigures(text.happened, figures, messages) : ''
-    const before = describeEarlierAnswer(question, text, earlier[i] ?? null, messages)
-    const current = before.length > 0 && !guess && !figures ? [] : [expected, happened]
-    return formatLines(`${i + 1}. ${text.question}`, ...current, ...before)
+    const answer = work.answers[i]
+    const lines = [
+      ...(answer ? describeAnswer(question, text, answer, messages) : []),
+      ...describeEarlierAnswer(question, text, work.earlier[i] ?? null, messages),
+    ]
+    return formatLines(`${i + 1}. ${text.question}`, ...(lines.length > 0 ? lines : [lessons.noRecord]))
   })
-  const wasNotAsked = isOptional && isFinished && practice === ''
+  const wasNotAsked = lesson.practice.isOptional && isFinished && work.practice === '' && !work.firstPractice
   if (texts.practice !== '' && !wasNotAsked)
     parts.push(
       formatLines(
-        messages.lessons.yourTurn,
+        lessons.yourTurn,
         texts.practice,
-        describePractice(practice, isFinished, messages),
-        version === 'current' ? '' : messages.course.answeredVersion[version],
-        ...describeEarlierPractice(texts, replaced, messages),
+        describeFirstPractice(work, messages),
+        describePractice(work.practice, isFinished, messages),
+        work.practiceVersion === 'current' ? '' : course.answeredVersion[work.practiceVersion],
+        ...describeEarlierPractice(texts, work.earlierPractice, messages),
       ),
     )
-  return parts.join('\n\n')
+  return [formatLines(title), ...parts].filter(Boolean).join('\n\n')
+}
+
+function describeAnswer(
+  question: Question,
+  wording: Wording,
+  answer: StoredAnswer,
+  messages: Messages,
+): string[] {
+  const { lessons } = messages
+  const said = formatGuess(question, answer.guess, wording, messages)
+  return [
+    describeFirstGuess(question, wording, answer, messages),
+    said ? lessons.youSaid(said) : lessons.noGuess,
+    answer.figures ? fillFigures(wording.happened, answer.figures, messages) : '',
+  ].filter(Boolean)
+}
+
+/** Says what the student predicted before the first run. It is empty if that is still their prediction. */
+export function describeFirstGuess(
+  question: Question,
+  wording: Wording,
+  { guess, first = guess }: StoredAnswer,
+  messages: Messages,
+): string {
+  if (String(first) === String(guess)) return ''
+  const said = formatGuess(question, first, wording, messages)
+  return said ? messages.lessons.firstGuess(said) : messages.lessons.noFirstGuess
 }
 
 /** Quotes the answers to earlier versions of a question, latest first, each with its result and in its version's words. */
@@ -71,13 +95,10 @@ export function describeEarlierAnswer(
 ): string[] {
   const wording = answer && text.earlier?.[versionOf(answer) - 1]
   if (!answer || !wording) return []
-  const { lessons, course } = messages
-  const { guess, figures } = answer
   return [
-    course.answeredVersion.earlier,
+    messages.course.answeredVersion.earlier,
     ...(wording.question === text.question ? [] : [wording.question]),
-    guess ? lessons.youSaid(formatGuess(question, guess, wording, messages)) : lessons.noGuess,
-    ...(figures ? [fillFigures(wording.happened, figures, messages)] : []),
+    ...describeAnswer(question, wording, answer, messages),
     ...describeEarlierAnswer(
       question,
       text,
@@ -108,7 +129,16 @@ export function describePractice(result: PracticeResult, isFinished: boolean, { 
   if (!hasPractised(result))
     return isFinished || result === false ? lessons.practice.skipped : lessons.noRecord
   if (typeof result !== 'string') return lessons.practice.done
-  return lessons.practice.answered(isYesOrNo(result) ? lessons.practice.choices[result] : result.trim())
+  return lessons.practice.answered(formatPractice(result, lessons))
+}
+
+/** Quotes the first answer to the closing exercise. It is empty if that is still the student's answer. */
+export function describeFirstPractice({ firstPractice }: StoredWork, { lessons }: Messages): string {
+  return firstPractice === null ? '' : lessons.practice.answeredFirst(formatPractice(firstPractice, lessons))
+}
+
+function formatPractice(answer: string, { practice }: Messages['lessons']): string {
+  return isYesOrNo(answer) ? practice.choices[answer] : answer.trim()
 }
 
 /** The answers may be pasted into a spreadsheet, where a tab or a line break starts a cell. */
@@ -119,12 +149,14 @@ function formatLines(...lines: readonly string[]): string {
     .join('\n')
 }
 
+/** Returns an empty text if there is no prediction. */
 function formatGuess(
   { form }: Question,
-  guess: Answer,
-  { choices = [], events = [] }: Pick<QuestionText, 'choices' | 'events'>,
+  guess: Answer | null,
+  { choices = [], events = [] }: Wording,
   { lessons, format }: Messages,
 ): string {
+  if (guess === null) return ''
   const [first = 0] = guess
   switch (form.kind) {
     case 'none':

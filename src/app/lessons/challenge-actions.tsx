@@ -1,5 +1,5 @@
 /** The actions on a challenge's card, made of the fault menu's fields. */
-import { type FormEvent, useState } from 'react'
+import { type FormEvent, useEffect, useState } from 'react'
 import type { Offer } from '../../lessons/challenge.ts'
 import { CHALLENGE_CARD } from '../../locales/challenges.ts'
 import { actionLabel, lookUpLabel } from '../../locales/label.ts'
@@ -14,8 +14,11 @@ import { useMessages } from '../../ui/messages.ts'
 import type { FaultDraft } from '../playground/faults/fault-draft.ts'
 import { FaultField } from '../playground/faults/fault-field.tsx'
 import { type DraftValue, parseDraftNumber } from '../playground/settings/settings-draft.ts'
+import { readUnsubmitted, storeUnsubmitted } from './unsubmitted.ts'
 
 interface Props extends RunProps {
+  /** The challenge's name in the address. */
+  readonly lesson: string
   readonly offers: readonly Offer[]
   /** Whether the attempt has had the one action that it may have. The fields can always be set for the next one. */
   readonly isUsedUp: boolean
@@ -26,14 +29,24 @@ interface Props extends RunProps {
   readonly hidden: boolean
 }
 
-export function ChallengeActions({ run, offers, isUsedUp, isLost, isSetup, hidden }: Props) {
+/** The chosen offer, and the fields of each, by the offer's name. */
+interface Entered {
+  readonly chosen?: string | undefined
+  readonly drafts?: Readonly<Record<string, FaultDraft>> | undefined
+}
+
+export function ChallengeActions({ run, lesson, offers, isUsedUp, isLost, isSetup, hidden }: Props) {
   const t = useMessages()
   const card = CHALLENGE_CARD[t.language]
   const { nodes, params } = useRun(run, (state) => state.scenario)
-  const [chosen, setChosen] = useState<string | null>(null)
-  const [drafts, setDrafts] = useState<Readonly<Record<string, FaultDraft>>>({})
+  const [entered, setEntered] = useState<Entered>(() => Object(readUnsubmitted(lesson)))
+  useEffect(() => {
+    storeUnsubmitted(lesson, entered)
+    return () => storeUnsubmitted(lesson, null)
+  }, [lesson, entered])
+  const { chosen, drafts } = entered
   const offer = offers.find(({ name }) => name === chosen) ?? (offers[0] as Offer)
-  const draft = drafts[offer.name]
+  const draft = drafts?.[offer.name]
   const textOf = (field: Offer['fields'][number]): DraftValue => draft?.[field.name] ?? String(field.default)
   const action = offer.action(
     Object.fromEntries(offer.fields.map((field) => [field.name, parseDraftNumber(textOf(field))])),
@@ -67,7 +80,7 @@ export function ChallengeActions({ run, offers, isUsedUp, isLost, isSetup, hidde
           options={offers.map(({ name }) => name)}
           value={offer.name}
           labelOf={(name) => lookUpLabel(card.offers, name)}
-          change={setChosen}
+          change={(name) => setEntered({ drafts, chosen: name })}
         />
       )}
       <div className="challenge-fields" key={offer.name}>
@@ -80,7 +93,9 @@ export function ChallengeActions({ run, offers, isUsedUp, isLost, isSetup, hidde
             newcomer={false}
             timeBase={params}
             error={field === offer.fields.at(-1) ? error : null}
-            change={(value) => setDrafts({ ...drafts, [offer.name]: { ...draft, [field.name]: value } })}
+            change={(value) =>
+              setEntered({ chosen, drafts: { ...drafts, [offer.name]: { ...draft, [field.name]: value } } })
+            }
           />
         ))}
       </div>

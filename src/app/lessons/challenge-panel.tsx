@@ -122,6 +122,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
         {isLoaded && challenge.offers && (
           <ChallengeActions
             run={run}
+            lesson={CHALLENGE_PREFIX + challenge.name}
             offers={challenge.offers}
             isUsedUp={(challenge.takesOneFault === true || hasSliders) && actions > 0}
             isSetup={hasSliders}

@@ -16,15 +16,13 @@ import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
 import { useShellPreparing, useShellStep } from '../shell-mode.ts'
-import { describeEarlierPractice } from './answers.ts'
+import { describeEarlierPractice, describeFirstPractice } from './answers.ts'
 import {
   type AnswerSheet,
-  earlierAnswers,
-  earlierPractice,
   hasPractised,
   recordPractice,
-  storedPractice,
-  storedPracticeVersion,
+  recordSubmission,
+  storedWork,
 } from './course/answered.ts'
 import { readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
@@ -33,6 +31,7 @@ import { SelectedList, SelectedNodePanel } from './panel-parts.tsx'
 import { PracticeCard } from './practice-card.tsx'
 import { PracticeSummary } from './practice-feedback.tsx'
 import { useRequestedPrint } from './print-question.ts'
+import { completedLessons } from './progress.ts'
 import { QuestionCard } from './question-card.tsx'
 
 interface Props extends RunProps {
@@ -77,9 +76,10 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   // A lesson's closing exercise is a step, but the end of a playlist is not a stop.
   const segments = isPlaylist(lesson) ? lesson.questions : [...lesson.questions, lesson.practice]
   // Read from storage, so that a written answer follows other tabs.
-  const practiceResult = useStored(() => storedPractice(sheet.name))
-  const version = useStored(() => storedPracticeVersion(sheet.name))
-  const earlierTask = useStored(() => describeEarlierPractice(texts, earlierPractice(sheet.name), messages))
+  const work = useStored(() => storedWork(sheet))
+  const { practice: practiceResult, practiceVersion: version } = work
+  const earlierTask = describeEarlierPractice(texts, work.earlierPractice, messages)
+  const firstPractice = describeFirstPractice(work, messages)
   const offersPractice = isFinished && lesson.practice.isOptional && practiceResult === ''
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const showsNode = hasSelection && !asked && !isFinished
@@ -88,7 +88,10 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
     run,
     ({ view, story }) => view === 'space-time' && story?.observer !== undefined,
   )
-  const takesAnswers = lesson.questions.some(({ form }) => form.kind !== 'none')
+  const answers = work.answers.filter((_, i) => lesson.questions[i]?.form.kind !== 'none')
+  // A custom lesson is not listed among the completed ones under its own name.
+  const wasFinished = useStored(completedLessons).has(sheet.name) || !answers.includes(null)
+  const offersAnswers = answers.length > 0 && !isPresented && (!asked || wasFinished)
   return (
     <div
       className={`lesson-place ${asked ? 'asking' : 'your-turn'}`}
@@ -124,7 +127,8 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
           texts={text}
           session={session}
           state={state}
-          earlier={earlierAnswers(sheet.name, lesson)[question] ?? null}
+          stored={isPresented ? null : (work.answers[question] ?? null)}
+          earlier={work.earlier[question] ?? null}
         />
       )}
       {isFinished && (
@@ -153,9 +157,13 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
             result={practiceResult}
             version={version}
             record={(result) => recordPractice(sheet, result)}
+            recordSubmission={() => recordSubmission(sheet)}
             finish={() => finish(!isPresented && hasPractised(practiceResult))}
           />
         </>
+      )}
+      {!asked && !isPresented && firstPractice !== '' && (
+        <p className="note lesson-earlier">{firstPractice}</p>
       )}
       {!asked && !isPresented && earlierTask.length > 0 && (
         <p className="note lesson-earlier">{earlierTask.join(messages.steps.space)}</p>
@@ -175,7 +183,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
             {offersPractice ? lessons.practice.oneMore : `‹ ${lessons.back}`}
           </button>
         )}
-        {!asked && takesAnswers && (
+        {offersAnswers && (
           <CopyButton
             key={`${isFinished} ${practiceResult}`}
             label={lessons.copyAnswers}

@@ -97,10 +97,11 @@ export function createLessonNavigator(
     loading = opening.catch(() => undefined)
     const hasSwitched = await opening
     if (request !== latestRequest) return
-    isLoading = false
     roundsRead = -1
     // Keep a view that the student has switched to for watching the run.
     if (hasSwitched || phase !== 'run' || viewed !== at) replaceView(run, lessonView)
+    // Only now, or the node that the lesson's view selects would count as a guess.
+    isLoading = false
     viewed = at
     player.setSpeed(roundsPerSecond)
   }

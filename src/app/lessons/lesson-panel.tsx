@@ -11,6 +11,7 @@ import { type Lesson, PHASES } from '../../lessons/lesson.ts'
 import type { LessonText, LessonTranslations } from '../../lessons/lesson-text.ts'
 import { LECTURE, loadLecture } from '../../lessons/plans.ts'
 import { LESSONS } from '../../lessons/registry.ts'
+import type { Messages } from '../../locales/index.ts'
 import { loadWithRetry } from '../../session/downloads.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -21,16 +22,7 @@ import { type Page, usePage } from '../page.ts'
 import type { Router } from '../route.ts'
 import { useShellPreparing } from '../shell-mode.ts'
 import { formatAnswers } from './answers.ts'
-import {
-  type AnswerSheet,
-  answersName,
-  earlierAnswers,
-  earlierPractice,
-  recordAnswer,
-  storedAnswers,
-  storedPractice,
-  storedPracticeVersion,
-} from './course/answered.ts'
+import { type AnswerSheet, answersName, recordAnswer, storedAnswers, storedWork } from './course/answered.ts'
 import { titleOf } from './course/outline.ts'
 import { CUSTOM_LESSON, type LessonJson, readCustomLessonFragment } from './custom/custom-lesson.ts'
 import { editLesson } from './custom/playlist.ts'
@@ -40,6 +32,7 @@ import { isPlaylist, type LessonState } from './lesson-state.ts'
 import { NextSteps } from './next-steps.tsx'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
+import { storeUnsubmitted, storeUnsubmittedGuesses, unsubmittedGuesses } from './unsubmitted.ts'
 
 // Like a lesson, these come with their text in every language, so they are fetched only when opened.
 const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel, undefined, {
@@ -125,7 +118,7 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
   const latestMessages = useRef(messages)
   latestMessages.current = messages
   useEffect(() => {
-    let session: LessonSession | null = null
+    let leave = (): void => undefined
     let isMounted = true
     const start = async (): Promise<void> => {
       const found = await findLesson(page, name)
@@ -138,41 +131,41 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
         branchName: branchNames(found.title),
         at,
         guesses,
+        drafts: unsubmittedGuesses(storedAs, found.lesson),
         onFinish: () => markCompleted(page, name),
       })
-      session = started
       const toText = (): string => {
         const t = latestMessages.current
-        const stored = storedAnswers(storedAs, found.lesson)
-        return formatAnswers(
-          found.lesson,
-          inLanguage(found.texts, t.language),
-          started.get(),
-          t,
-          stored,
-          storedPractice(storedAs),
-          storedPracticeVersion(storedAs),
-          earlierAnswers(storedAs, found.lesson),
-          earlierPractice(storedAs),
-        )
+        const titled = {
+          title: titleIn(t, name, found.title),
+          lesson: found.lesson,
+          texts: inLanguage(found.texts, t.language),
+        }
+        return formatAnswers(titled, storedWork(sheet), started.get().isFinished, t)
       }
-      const sheet = { name: storedAs, lesson: found.lesson, toText }
-      started.watch(() => {
+      const sheet: AnswerSheet = { name: storedAs, lesson: found.lesson, toText }
+      const stopWatching = started.watch(() => {
         writeLessonPosition(page.route, name, started.get())
         recordAnswer(sheet, started.get())
+        storeUnsubmittedGuesses(storedAs, started.get())
       })
+      leave = () => {
+        stopWatching()
+        storeUnsubmitted(storedAs, null)
+        void started.leave()
+      }
       writeLessonPosition(page.route, name, started.get())
-      setOpen({ ...found, session, sheet })
+      setOpen({ ...found, session: started, sheet })
     }
     start().catch(() => setFailed(true))
     return () => {
       isMounted = false
-      void session?.leave()
+      leave()
     }
   }, [page, run, name])
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHeader title={titleOf(name, messages) || title} leave={lessons.leave} close={close} />
+      <LessonHeader title={titleIn(messages, name, title)} leave={lessons.leave} close={close} />
       {failed && <p role="alert">{sentences.failed}</p>}
       {warning && <ErrorNotice error={warning} dismiss={() => setDismissed(dismissed + 1)} />}
       {open && texts && (
@@ -198,6 +191,11 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
       )}
     </section>
   )
+}
+
+/** Returns a lesson's title, with its number if it has one. Only a custom lesson has a title of its own. */
+function titleIn(messages: Messages, name: string, ownTitle: string): string {
+  return titleOf(name, messages) || (messages.lessonTitles[name]?.title ?? ownTitle)
 }
 
 function inLanguage(texts: OpenLesson['texts'], language: keyof LessonTranslations): LessonText {

@@ -2,7 +2,13 @@
  * A lesson in progress: steps through the questions and the phases of each. The student may change the run at
  * any time, since one command returns to the lesson's. The student's own run is restored at the end.
  */
-import { type Answer, type Lesson, PHASES, type QuestionPhase } from '../../lessons/lesson.ts'
+import {
+  type Answer,
+  isCompleteAnswer,
+  type Lesson,
+  PHASES,
+  type QuestionPhase,
+} from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import type { Watched } from '../../session/store.ts'
 import { NEVER } from '../../sim/core/time/clock.ts'
@@ -40,6 +46,8 @@ interface LessonSessionOptions {
   readonly at?: { readonly question: number; readonly phase: QuestionPhase }
   /** The guesses of an earlier visit. Those of questions that are still to be asked are ignored. */
   readonly guesses?: LessonState['guesses']
+  /** What the student had entered before a reload, for the questions that are still to be asked. */
+  readonly drafts?: LessonState['guesses']
   onFinish?(): void
 }
 
@@ -53,7 +61,7 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
   const { store, currentQuestion } = context
   const answered = at.phase === 'ask' ? at.question : at.question + 1
   store.set({
-    guesses: lesson.questions.map((_, i) => (i < answered ? (options.guesses?.[i] ?? null) : null)),
+    guesses: lesson.questions.map((_, i) => (i < answered ? options.guesses : options.drafts)?.[i] ?? null),
   })
   void run.visit({ kind: 'lesson' })
   const nav = createLessonNavigator(context, options.branchName)
@@ -84,20 +92,25 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
     if (question === lesson.questions.length - 1 && lesson.practice.isOptional && !inClass) finish()
     else goTo({ question: question + 1, phase: phasesAt(question + 1)[0] })
   }
+  const guess = (answer: Answer | null): void => {
+    const { question, guesses } = store.get()
+    store.set({ guesses: guesses.with(question, answer) })
+  }
   const stopFollowing = followRun(context, nav)
+  const stopGuessing = guessBySelecting(context, nav, guess)
   void nav.show()
 
   return {
     get: store.get,
     watch: store.watch,
-    guess(answer) {
-      const { question, guesses } = store.get()
-      store.set({ guesses: guesses.with(question, answer) })
-    },
+    guess,
     next() {
-      const { question, phase, isPaused } = store.get()
-      if (currentQuestion() === null) return
+      const { question, phase, isPaused, guesses } = store.get()
+      const asked = currentQuestion()
+      if (asked === null) return
       if (isPaused) return run.player.playThrough()
+      // With half an order, the button reads "Run without a prediction".
+      if (phase === 'ask' && !isCompleteAnswer(asked.form, guesses[question] ?? null)) guess(null)
       const following = phasesAt(question).find((one) => PHASES.indexOf(one) > PHASES.indexOf(phase))
       if (phase === 'run') void nav.skip()
       else if (following === undefined) leaveQuestion()
@@ -123,11 +136,33 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
     async leave() {
       nav.cancel()
       stopFollowing()
+      stopGuessing()
       run.player.pause()
       run.player.hold(null)
       await run.leave('lesson', context.scenarios)
     },
   }
+}
+
+/**
+ * Takes a node that the student selects as the guess, if the question asks for one. A node that the lesson selects is
+ * no answer, and neither is one that a presenter points at. Returns a function that unsubscribes.
+ */
+function guessBySelecting(
+  context: LessonContext,
+  nav: LessonNavigator,
+  guess: (answer: Answer) => void,
+): () => void {
+  const { run, store } = context
+  let previous = run.viewState.get().selected
+  return run.viewState.watch(() => {
+    const { selected, present } = run.viewState.get()
+    const isStudents = selected !== previous && !present
+    previous = selected
+    const form = context.currentQuestion()?.form
+    if (!isStudents || selected === null || form?.kind !== 'nodes' || form.except.includes(selected)) return
+    if (store.get().phase === 'ask' && !nav.isLoading() && context.isRunLoaded()) guess([selected])
+  })
 }
 
 /**

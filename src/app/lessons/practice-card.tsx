@@ -23,6 +23,8 @@ interface Props extends RunProps {
   readonly result: PracticeResult
   readonly version: AnsweredVersion
   record(result: PracticeResult): void
+  /** Notes that the answer has been marked, or has led to the model answer. */
+  recordSubmission(): void
   finish(): void
 }
 
@@ -110,7 +112,7 @@ function RunTask(props: Props) {
 
 /** A question. The model answer follows a right answer, or any answer that cannot be checked. */
 function AnswerTask(props: Props) {
-  const { run, practice, texts, isPreparing, result, record, finish } = props
+  const { run, practice, texts, isPreparing, result, record, recordSubmission, finish } = props
   const { lessons } = useMessages()
   const answer = typeof result === 'string' ? result : ''
   // Earlier releases took text for a yes or no. A choice would overwrite it, so it remains a free answer.
@@ -135,6 +137,10 @@ function AnswerTask(props: Props) {
   useEffect(() => {
     if (isDone || (isChecked && mark)) readFrom(feedback.current, foot.current)
   }, [isDone, isChecked, mark])
+  const hasReply = isDone || (isChecked && mark !== null && mark !== 'unplayed' && mark !== 'unreadable')
+  useEffect(() => {
+    if (hasReply && hasAnswer) recordSubmission()
+  }, [hasReply, hasAnswer, recordSubmission])
   const submit = (): void => {
     if (hasAnswer) setSubmitted(answer)
   }
@@ -197,11 +203,13 @@ function YesOrNo({ answer, change }: { readonly answer: string; change(answer: s
   )
 }
 
-function SkipButton({ result, record, finish }: Props) {
+function SkipButton({ practice, result, record, recordSubmission, finish }: Props) {
   const { lessons } = useMessages()
   const skip = (): void => {
     // What the student has written is kept.
     if (!hasPractised(result)) record(false)
+    // The summary marks it.
+    else if (practice.check) recordSubmission()
     finish()
   }
   return (

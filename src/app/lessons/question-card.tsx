@@ -11,7 +11,7 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { WholeWords } from '../../ui/whole-words.tsx'
-import { describeEarlierAnswer } from './answers.ts'
+import { describeEarlierAnswer, describeFirstGuess } from './answers.ts'
 import type { StoredAnswer } from './course/answered.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
 import { CurveGuess } from './guess/curve-guess.tsx'
@@ -28,12 +28,14 @@ interface Props extends RunProps {
   readonly texts: QuestionText
   readonly session: LessonSession
   readonly state: LessonState
+  /** What is on record for the question; null if nothing is, or if it is not to be shown. */
+  readonly stored: StoredAnswer | null
   /** The student's answer to an earlier version of the question. It may give the result away. */
   readonly earlier: StoredAnswer | null
 }
 
 /** The question stays in place while the content below it changes with the phase. */
-export function QuestionCard({ run: handle, question, texts, session, state, earlier }: Props) {
+export function QuestionCard({ run: handle, question, texts, session, state, stored, earlier }: Props) {
   const run = useLive(handle)
   const messages = useMessages()
   const { lessons } = messages
@@ -42,6 +44,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
   const result = state.outcomes[state.question] ?? null
   const outcome = result?.didHappen ? result : null
   const isOver = phase === 'reveal' || phase === 'why'
+  const firstGuess = isOver && stored ? describeFirstGuess(question, texts, stored, messages) : ''
   const showsOthers = isOver && dependsOnChance(question)
   // They would compete with the run that the picture is waiting for.
   const others = useOtherRuns(run, question, showsOthers && !state.isPreparing)
@@ -91,6 +94,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
         change={phase === 'ask' ? session.guess : null}
       />
       {showsOthers && <p className="note lesson-others">{lessons.others}</p>}
+      {firstGuess !== '' && <p className="note">{firstGuess}</p>}
       {isOver && !isAway && texts.picture && <p className="note lesson-picture">{texts.picture}</p>}
       {phase === 'why' && texts.why !== '' && (
         <div className="lesson-why" tabIndex={-1}>

@@ -134,6 +134,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   practice: {
     answer: 'Your answer',
     answered: (answer: string): string => `Your answer: ${answer}`,
+    answeredFirst: (answer: string): string => `Your first answer: ${answer}`,
     choices: { yes: 'Yes', no: 'No' },
     check: 'Check',
     checking: 'Checking…',
@@ -169,6 +170,11 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   back: 'Back',
   print: 'Print a worksheet',
   printTitle: 'Opens this question and prints it with its graph, without the solution',
+  share: {
+    label: 'What to share',
+    choices: { lesson: 'This lesson', run: 'Only this run' },
+    help: 'The link opens the lesson at its start, without your answers.',
+  },
   copyAnswers: 'Copy my answers',
   finish: 'Finish',
   finished: 'You have finished this lesson.',
@@ -185,6 +191,8 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   thisRun: 'this run',
   others: 'Grey: the same question, run with other random seeds.',
   youSaid: (answer: string): string => `You said ${answer}.`,
+  firstGuess: (answer: string): string => `Your first prediction: ${answer}.`,
+  noFirstGuess: 'You first ran this question without a prediction.',
   marks: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
   marking: {
     estimate: 'An estimate counts if it is within 20% of the answer, or one slider step.',

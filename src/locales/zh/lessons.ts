@@ -129,6 +129,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   practice: {
     answer: '你的回答',
     answered: (answer) => `你的回答：${answer}`,
+    answeredFirst: (answer) => `你最初的回答：${answer}`,
     choices: { yes: '是', no: '否' },
     check: '检查',
     checking: '正在检查…',
@@ -163,6 +164,11 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   back: '上一步',
   print: '打印练习单',
   printTitle: '打开这道题，连同图一起打印，不带答案',
+  share: {
+    label: '分享内容',
+    choices: { lesson: '本课', run: '仅本次运行' },
+    help: '链接会从头打开本课，不包含你的答案。',
+  },
   copyAnswers: '复制我的答案',
   finish: '完成',
   finished: '你已完成本课。',
@@ -179,6 +185,8 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   thisRun: '本次运行',
   others: '灰色：换用其他随机种子运行的结果。',
   youSaid: (answer) => `你的预测：${answer}。`,
+  firstGuess: (answer) => `你最初的预测：${answer}。`,
+  noFirstGuess: '你第一次运行本题时没有预测。',
   marks: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
   marking: {
     estimate: '估计值与答案相差不超过 20% 或滑块的一格，就算对。',

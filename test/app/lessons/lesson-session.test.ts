@@ -79,6 +79,45 @@ describe('a lesson', () => {
     expect(run.player.store.get().cursorTick, 'and then lets everybody go on').toBe(60)
   })
 
+  test('takes a node that the student selects as the guess, but none that the lesson or a presenter selects', async () => {
+    const { run } = openSmallRun()
+    const [stop] = neverAnswered.questions
+    const questions = [1, 2].map((selected) => ({ ...stop, answered: undefined, display: { selected } }))
+    const { lesson } = readCustomLesson({ ...neverAnswered, questions }, run.registry).value
+    const session = startLesson(run, lesson, names)
+    await settled(run)
+    expect([run.viewState.get().selected, session.get().guesses]).toEqual([1, [null, null]])
+    run.viewState.dispatch({ type: 'select', node: 0 })
+    for (const step of ['next', 'back', 'next', 'next']) {
+      session[step]()
+      await settled(run)
+    }
+    expect(run.viewState.get().selected).toBe(2)
+    run.viewState.set({ present: true })
+    run.viewState.dispatch({ type: 'select', node: 0 })
+    expect(session.get()).toMatchObject({ question: 1, phase: 'ask', guesses: [[0], null] })
+  })
+
+  test.each([
+    [[], null],
+    [[2], null],
+    [
+      [2, 0, 1],
+      [2, 0, 1],
+    ],
+  ])('runs the order %j as the prediction %j', async (entered, prediction) => {
+    const { run } = openSmallRun()
+    const form = { kind: 'order', events: ['a', 'b', 'c'], right: [0, 1, 2] }
+    const questions = [{ ...neverAnswered.questions[0], answered: undefined, form }]
+    const { lesson } = readCustomLesson({ ...neverAnswered, questions }, run.registry).value
+    const session = startLesson(run, lesson, names)
+    await settled(run)
+    session.guess(entered)
+    session.next()
+    expect(session.get()).toMatchObject({ phase: 'reveal', guesses: [prediction] })
+    await settled(run)
+  })
+
   test('keeps the focus on the member that it asks about when the answer marks another', async () => {
     const { run } = openSmallRun()
     const marksN3 = { ...noticing.questions[1], markedNode: () => 3 }

@@ -21,6 +21,8 @@ const KEY_PREFIX = 'gossip-playground-answered-'
 export interface StoredAnswer {
   /** Null if it was run without a prediction. */
   readonly guess: Answer | null
+  /** The prediction of the first run, or null if that had none. It is absent until the student runs with another. */
+  readonly first?: Answer | null | undefined
   /** The figures of the result; null until the result has been shown. */
   readonly figures: Figures | null
   /** The version of the question, if not the first. */
@@ -79,12 +81,12 @@ export function storedAnswers(name: string, lesson: Lesson, storage?: StorageAre
   return lesson.questions.map((question, i) => {
     const answer = answers[i]
     if (!answer || versionOf(answer) !== versionOf(question)) return null
-    return answer.guess === null || fitsForm(answer.guess, question.form) ? answer : null
+    return [answer.guess, answer.first].every((one) => !one || fitsForm(one, question.form)) ? answer : null
   })
 }
 
 /** Returns the stored answers to earlier versions of the lesson's questions. */
-export function earlierAnswers(name: string, lesson: Lesson): StoredAnswers {
+function earlierAnswers(name: string, lesson: Lesson): StoredAnswers {
   const answers = latestAnswers(name, lesson)
   return lesson.questions.map((question, i) => {
     const candidates = [answers[i], answers[i]?.earlier].filter(isStoredAnswer)
@@ -92,7 +94,7 @@ export function earlierAnswers(name: string, lesson: Lesson): StoredAnswers {
   })
 }
 
-export function storedPractice(name: string): PracticeResult {
+function storedPractice(name: string): PracticeResult {
   const { practice, found } = read(name)
   if (!isReplaced(name)) return practice
   // An answer belongs to the task that was replaced, but a student who skipped that one has skipped the exercise.
@@ -105,17 +107,42 @@ export interface EarlierPractice {
   readonly version: number
 }
 
-export function earlierPractice(name: string): EarlierPractice | null {
+function earlierPractice(name: string): EarlierPractice | null {
   const { practice, practiceVersion } = read(name)
   if (!isReplaced(name) || !hasPractised(practice)) return null
   return { result: practice, version: replacedVersion(name, practice, practiceVersion) }
 }
 
 /** Returns the version of the closing exercise that the stored answer was written for. */
-export function storedPracticeVersion(name: string): AnsweredVersion {
+function storedPracticeVersion(name: string): AnsweredVersion {
   const { practice, practiceVersion } = read(name)
   const isWritten = typeof practice === 'string' && hasPractised(practice)
   return isWritten ? answeredVersion(name, practiceVersion) : 'current'
+}
+
+/** All that the student has done in a lesson, in any visit. The hand-in is made of this alone. */
+export interface StoredWork {
+  readonly answers: StoredAnswers
+  /** The answers to earlier versions of the questions. */
+  readonly earlier: StoredAnswers
+  readonly practice: PracticeResult
+  /** The first answer that was submitted in the closing exercise; null unless the student has changed it since. */
+  readonly firstPractice: string | null
+  readonly practiceVersion: AnsweredVersion
+  readonly earlierPractice: EarlierPractice | null
+}
+
+export function storedWork({ name, lesson }: Pick<AnswerSheet, 'name' | 'lesson'>): StoredWork {
+  const { practice, submitted } = read(name)
+  const isChanged = typeof submitted === 'string' && submitted.trim() !== String(practice).trim()
+  return {
+    answers: storedAnswers(name, lesson),
+    earlier: earlierAnswers(name, lesson),
+    practice: storedPractice(name),
+    firstPractice: isChanged ? submitted : null,
+    practiceVersion: storedPracticeVersion(name),
+    earlierPractice: earlierPractice(name),
+  }
 }
 
 /** Where a lesson's answers are stored. */
@@ -134,9 +161,12 @@ export function recordAnswer(sheet: AnswerSheet, state: LessonState): void {
   if (phase === 'ask' || form === undefined || form.kind === 'none') return
   const stored = storedAnswers(name, lesson)[question]
   const outcome = phase === 'reveal' || phase === 'why' ? outcomes[question] : null
+  // A run without a prediction must not erase the one made in another tab or visit.
+  const guess = guesses[question] ?? stored?.guess ?? null
+  const replacesFirst = stored && stored.first === undefined && String(stored.guess) !== String(guess)
   const answer: StoredAnswer = {
-    // A tab that runs the question without a prediction must not erase the one made in another.
-    guess: guesses[question] ?? stored?.guess ?? null,
+    guess,
+    first: replacesFirst ? stored.guess : stored?.first,
     figures: outcome?.didHappen ? outcome.figures : (stored?.figures ?? null),
     version: lesson.questions[question]?.version,
     earlier: earlierAnswers(name, lesson)[question] ?? undefined,
@@ -145,16 +175,27 @@ export function recordAnswer(sheet: AnswerSheet, state: LessonState): void {
 }
 
 export function recordPractice(sheet: AnswerSheet, practice: PracticeResult): void {
+  const before = read(sheet.name)
+  const submitted = before.submitted === true ? String(before.practice) : before.submitted
   const change = isReplaced(sheet.name)
     ? { found: practice === true }
-    : { practice, practiceVersion: practiceVersionOf(sheet.name) }
+    : { practice, submitted, practiceVersion: practiceVersionOf(sheet.name) }
   record(sheet, 'practice', () => change)
+}
+
+/** Notes that the closing exercise's answer has had a reply. The first such answer outlasts any change. */
+export function recordSubmission(sheet: AnswerSheet): void {
+  const { practice, practiceVersion, submitted } = read(sheet.name)
+  if (submitted === undefined)
+    record(sheet, 'practice', () => ({ practice, practiceVersion, submitted: true }))
 }
 
 interface LessonRecord {
   readonly savedAt: number
   readonly answers: StoredAnswers
   readonly practice: PracticeResult
+  /** The first answer that was submitted. To save room, it is true for as long as `practice` is that answer. */
+  readonly submitted?: true | string | undefined
   readonly practiceVersion?: number | undefined
   /** The result of a task that has replaced another. `practice` keeps the answer to the old one. */
   readonly found?: boolean | undefined
@@ -184,7 +225,7 @@ function record(
 }
 
 function read(lesson: string, storage?: StorageArea): LessonRecord {
-  const { savedAt, answers, practice, practiceVersion, found } = Object(
+  const { savedAt, answers, practice, submitted, practiceVersion, found } = Object(
     readJson(KEY_PREFIX + lesson, storage),
   )
   if (!Number.isFinite(savedAt) || !Array.isArray(answers)) return { savedAt: 0, answers: [], practice: '' }
@@ -192,6 +233,7 @@ function read(lesson: string, storage?: StorageArea): LessonRecord {
     savedAt,
     answers: answers.map((answer) => (isStoredAnswer(answer) ? answer : null)),
     practice: typeof practice === 'boolean' || typeof practice === 'string' ? practice : '',
+    submitted: submitted === true || typeof submitted === 'string' ? submitted : undefined,
     practiceVersion: Number.isInteger(practiceVersion) ? practiceVersion : undefined,
     found: typeof found === 'boolean' ? found : undefined,
   }
@@ -210,17 +252,17 @@ const UNITS: Readonly<Record<FigureUnit, true>> = {
 }
 
 export function isStoredAnswer(value: unknown): value is StoredAnswer {
-  const { guess, figures, version } = (value ?? {}) as Partial<StoredAnswer>
+  const { guess, first = null, figures, version } = (value ?? {}) as Partial<StoredAnswer>
   const isFigure = (figure: Figure | null): boolean =>
     Number.isFinite(figure?.value) && Object.hasOwn(UNITS, figure?.unit ?? '')
   return (
     (version === undefined || Number.isInteger(version)) &&
-    (guess === null || (Array.isArray(guess) && guess.every(Number.isFinite))) &&
+    [guess, first].every((one) => one === null || (Array.isArray(one) && one.every(Number.isFinite))) &&
     (figures === null || (typeof figures === 'object' && Object.values(figures).every(isFigure)))
   )
 }
 
-function fitsForm(guess: Answer, form: AnswerForm): boolean {
+export function fitsForm(guess: Answer, form: AnswerForm): boolean {
   const areBelow = (limit: number): boolean =>
     guess.every((value) => Number.isInteger(value) && value >= 0 && value < limit)
   switch (form.kind) {

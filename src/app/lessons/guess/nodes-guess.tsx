@@ -1,9 +1,8 @@
 /** The guess input for a question whose answer is a node. */
 import './guess.css'
-import { useEffect } from 'react'
 import type { NodesForm } from '../../../lessons/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import { useRun, useViewState } from '../../../model/use-run.ts'
+import { useRun } from '../../../model/use-run.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import type { GuessProps } from './guess-props.ts'
@@ -20,12 +19,11 @@ export function NodesGuess({
 }: GuessProps<NodesForm> & { readonly run: RunHandle }) {
   const { lessons } = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
-  const selected = useViewState(run, (viewState) => viewState.selected)
   const guessed = guess?.[0]
-  // Selecting a node in the graph counts as a guess.
-  useEffect(() => {
-    if (change && selected !== null && selected !== guessed && !except.includes(selected)) change([selected])
-  }, [change, selected, guessed, except])
+  const pick = (node: number): void => {
+    change?.([node])
+    run.viewState.dispatch({ type: 'select', node })
+  }
   return (
     <fieldset className={change ? 'nodes-guess' : 'nodes-guess read-only'} aria-label={texts.question}>
       {Array.from({ length: nodes }, (_, node) => {
@@ -40,7 +38,7 @@ export function NodesGuess({
             disabled={!change || except.includes(node)}
             aria-pressed={guessed === node}
             className={isOver && truth?.includes(node) ? 'true' : undefined}
-            onClick={() => run.viewState.dispatch({ type: 'select', node })}
+            onClick={() => pick(node)}
           >
             <span translate="no">{nodeName(node)}</span>
             {marks.length > 0 && <small>{marks.join(' · ')}</small>}

@@ -3,13 +3,11 @@ import { describePractice, formatAnswers } from '../../../../src/app/lessons/ans
 import {
   answeredIn,
   answersName,
-  earlierAnswers,
-  earlierPractice,
   recordAnswer,
   recordPractice,
+  recordSubmission,
   storedAnswers,
-  storedPractice,
-  storedPracticeVersion,
+  storedWork,
 } from '../../../../src/app/lessons/course/answered.ts'
 import type { LessonState } from '../../../../src/app/lessons/lesson-state.ts'
 import type { Answer, AnswerForm, Lesson } from '../../../../src/lessons/lesson.ts'
@@ -40,6 +38,8 @@ function stubStorage(stored: string | null): void {
   })
 }
 
+const workIn = (name: string, lesson = LESSON) => storedWork({ name, lesson })
+
 const holding = (...answers: unknown[]): string => JSON.stringify({ savedAt: 1, answers })
 
 // Node has no storage, so what an earlier test file saved is still pending, and would land in the stub.
@@ -61,7 +61,29 @@ test('questions count in order, once their answer is shown', () => {
   reach(0, 'run', [2])
   reach(2, 'reveal')
   expect(answeredIn('clock')).toMatchObject({ count: 2, questions: 2 })
-  expect(storedAnswers('clock', LESSON)[0]).toEqual({ guess: [2], figures })
+  expect(storedAnswers('clock', LESSON)[0]).toEqual({ guess: [2], first: [1], figures })
+})
+
+test.each([
+  [[[0], [1], [2], null], { guess: [2], first: [0] }],
+  [[null, [1], [2]], { guess: [2], first: null }],
+  [[[1], null, [1]], { guess: [1] }],
+])('after runs with %j, the first prediction is on record beside the last', (guesses, stored) => {
+  for (const guess of guesses) for (const phase of ['run', 'reveal', 'ask']) reach(0, phase, guess)
+  expect(storedAnswers('clock', LESSON)[0]).toEqual({ ...stored, figures })
+})
+
+test('the closing exercise keeps the first answer that was submitted, and nothing that was only typed', () => {
+  for (const typed of ['5', '50']) recordPractice(SHEET, typed)
+  recordSubmission(SHEET)
+  expect(workIn('clock')).toMatchObject({ practice: '50', firstPractice: null })
+  for (const typed of ['', '9', '10']) {
+    recordPractice(SHEET, typed)
+    recordSubmission(SHEET)
+    expect(workIn('clock')).toMatchObject({ practice: typed, firstPractice: '50' })
+  }
+  recordPractice(SHEET, '50 ')
+  expect(workIn('clock').firstPractice).toBeNull()
 })
 
 test.each([
@@ -71,6 +93,7 @@ test.each([
   '1/2',
   holding(7, 'x'),
   holding({ guess: ['1'], figures }, null),
+  holding({ guess: [1], first: 'x', figures }, null),
   holding({ guess: [1], figures: { after: null } }, null),
   holding({ guess: [1], figures: { after: { value: 1, unit: 'constructor' } } }, null),
 ])('a damaged record is ignored and then replaced (%#)', (stored) => {
@@ -112,13 +135,13 @@ test('each custom lesson has its own answers, also when its link was forwarded',
 
 test('the closing exercise and the questions keep each other’s answers', () => {
   stubStorage(holding({ guess: [2], figures }, null))
-  expect(storedPractice('clock'), 'a record of an earlier release').toBe('')
+  expect(workIn('clock').practice, 'a record of an earlier release').toBe('')
   recordPractice(SHEET, 'No')
   reach(1, 'reveal')
-  expect(storedPractice('clock')).toBe('No')
+  expect(workIn('clock').practice).toBe('No')
   expect(storedAnswers('clock', LESSON).map((answer) => answer?.guess)).toEqual([[2], [1]])
   stubStorage(JSON.stringify({ savedAt: 1, answers: [], practice: { trim: 1 } }))
-  expect(storedPractice('clock')).toBe('')
+  expect(workIn('clock').practice).toBe('')
 })
 
 test.each([
@@ -130,9 +153,9 @@ test.each([
   stubStorage(JSON.stringify({ savedAt: 1, answers: [], ...stored }))
   const sheet = { ...SHEET, name }
   recordAnswer(sheet, { question: 0, phase: 'why', guesses: [[1]], outcomes: [] } as unknown as LessonState)
-  expect([storedPractice(name), storedPracticeVersion(name)]).toEqual([stored.practice, version])
+  expect([workIn(name).practice, workIn(name).practiceVersion]).toEqual([stored.practice, version])
   recordPractice(sheet, 'None')
-  expect(storedPracticeVersion(name)).toBe('current')
+  expect(workIn(name).practiceVersion).toBe('current')
 })
 
 test('an answer to an earlier version of a question is kept apart, whatever is answered later', () => {
@@ -145,12 +168,12 @@ test('an answer to an earlier version of a question is kept apart, whatever is a
   expect(storedAnswers('clock', lesson)).toEqual([old, null])
   answer(0, [1])
   recordPractice(sheet, 'yes')
-  expect(earlierAnswers('clock', lesson)).toEqual([null, old])
+  expect(workIn('clock', lesson).earlier).toEqual([null, old])
   answer(1, null)
   expect(storedAnswers('clock', lesson)[1]).toMatchObject({ guess: null, figures: null })
   answer(1, [0])
   expect(storedAnswers('clock', lesson)[1]).toMatchObject({ guess: [0], version: 2 })
-  expect(earlierAnswers('clock', lesson)).toEqual([null, old])
+  expect(workIn('clock', lesson).earlier).toEqual([null, old])
   expect(answeredIn('clock')).toMatchObject({ count: 2 })
 })
 
@@ -172,10 +195,8 @@ test.each([
     for (const result of ['', false, true]) {
       if (result !== '') recordPractice(sheet, result)
       recordAnswer(sheet, state)
-      expect(storedPractice(name)).toBe(result)
-      expect(formatAnswers(lesson, en, state, t, [], result, 'current', [], earlierPractice(name))).toMatch(
-        quoted,
-      )
+      expect(workIn(name).practice).toBe(result)
+      expect(formatAnswers({ title: '', lesson, texts: en }, storedWork(sheet), false, t)).toMatch(quoted)
     }
   },
 )
@@ -184,7 +205,7 @@ test.each(['pause', 'learning', 'replicas'])(
   'in %s, a task that was skipped before it was replaced stays skipped',
   (name) => {
     stubStorage(JSON.stringify({ savedAt: 1, answers: [], practice: false }))
-    expect(describePractice(storedPractice(name), false, t)).toBe(t.lessons.practice.skipped)
-    expect(earlierPractice(name)).toBeNull()
+    expect(describePractice(workIn(name).practice, false, t)).toBe(t.lessons.practice.skipped)
+    expect(workIn(name).earlierPractice).toBeNull()
   },
 )
