@@ -8,6 +8,7 @@ import { useMessages } from '../ui/messages.ts'
 import { Dialog } from '../ui/overlays/dialog.tsx'
 import { HelpText } from './keyboard/help-text.tsx'
 import { installPromptKey } from './keyboard/prompt-key.ts'
+import { CUSTOM_LESSON } from './lessons/custom/custom-lesson.ts'
 import { BlockedDownload } from './notices/blocked-download.tsx'
 import { DownloadNotice } from './notices/download-notice.tsx'
 import { Notices } from './notices/notices.tsx'
@@ -25,13 +26,16 @@ import { useQuietPage } from './speech/use-quiet-page.ts'
 /** Renders the dialogs, the notices and the toast. */
 export function Overlays({ run }: SessionProps) {
   const page = usePage()
-  const { dialogs, recording, logs } = useMessages()
+  const { dialogs, recording, logs, header, lessonTitles } = useMessages()
   const { simulation } = useShown(run)
   const open = useStore(page.dialogs)
   const content = open.share?.content ?? null
-  const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
+  const lesson = useStore(page.route, (route) => route.lesson)
   // A lesson's logs come with the page, so its link will do.
-  const shared = content === 'run' && !simulation && isLesson ? 'page' : content
+  const shared = content === 'run' && !simulation && lesson !== null ? 'page' : content
+  // In a challenge, a task or an exercise, the run is the student's work.
+  const offersLesson =
+    shared === 'run' && (lesson === CUSTOM_LESSON || Object.hasOwn(lessonTitles, lesson ?? ''))
   const runHeading = simulation ? dialogs.share : logs.share.heading
   const shareHeading =
     shared === 'run' ? runHeading : recording.share.headings[shared === 'page' ? 'page' : 'lesson']
@@ -57,14 +61,14 @@ export function Overlays({ run }: SessionProps) {
         {simulation && <SettingsForm run={simulation} />}
       </Dialog>
       <Dialog
-        heading={shareHeading}
+        heading={offersLesson ? header.share : shareHeading}
         open={shared !== null}
         // Only a simulated run has enough to fill a tall dialog.
         className={shared === 'run' && simulation ? 'tall' : undefined}
         close={() => page.close('share')}
       >
         <DownloadNotice />
-        {shared !== null && <SharePanel run={run} content={shared} />}
+        {shared !== null && <SharePanel run={run} content={shared} offersLesson={offersLesson} />}
       </Dialog>
       <Dialog heading={dialogs.help} open={!!open.help} className="tall" close={() => page.close('help')}>
         <HelpText />

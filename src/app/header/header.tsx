@@ -56,7 +56,7 @@ export function Header({ run }: SessionProps) {
       <button
         type="button"
         className="share"
-        title={isPlayground ? t.header.shareTitle : undefined}
+        title={isPlayground && !isLesson ? t.header.shareTitle : undefined}
         onClick={() => page.open({ kind: 'share', content: isPlayground ? 'run' : 'page' })}
       >
         <Icon name="share" />

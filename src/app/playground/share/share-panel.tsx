@@ -1,9 +1,11 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
-import { useId, useState } from 'react'
+import { useId, useMemo, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
+import { inflate } from '../../../session/share/deflate.ts'
 import { linkKindOf } from '../../../session/share/link.ts'
 import { shortenLink } from '../../../session/share/short-link.ts'
+import { Choices } from '../../../ui/controls/choices.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
@@ -11,7 +13,12 @@ import { runLink } from '../../api/api.ts'
 import { embedHeightFor } from '../../embed/height.ts'
 import { measurementOf } from '../../experiments/measurement.ts'
 import { ResultDownloads } from '../../experiments/result-downloads.tsx'
-import { customLessonLink, type LessonJson } from '../../lessons/custom/custom-lesson.ts'
+import {
+  CUSTOM_LESSON,
+  customLessonLink,
+  type LessonJson,
+  readCustomLessonFragment,
+} from '../../lessons/custom/custom-lesson.ts'
 import { type ShareContent, usePage } from '../../page.ts'
 import { pageUrl } from '../../route.ts'
 import { IncidentShare } from '../logs/incident-share.tsx'
@@ -22,14 +29,36 @@ import { ShareFiles, SharePicture, ShareTrace } from './share-files.tsx'
 import { CopyLine, NoLink, ShareLink, SharePart } from './share-link.tsx'
 import './share-panel.css'
 
-export function SharePanel({ run, content }: SessionProps & { readonly content: ShareContent }) {
+interface Props extends SessionProps {
+  readonly content: ShareContent
+  /** Whether the run belongs to a lesson, which is then offered first. */
+  readonly offersLesson: boolean
+}
+
+export function SharePanel({ run, content, offersLesson }: Props) {
+  const { lessons, recording } = useMessages()
+  const { share } = lessons
+  const [choice, setChoice] = useState<'lesson' | 'run'>('lesson')
+  const shared = offersLesson ? choice : content
   return (
     <div className="share-dialog">
-      {content === 'run' && run.simulation && <UnrunEditsNote run={run.simulation} />}
-      {content === 'run' &&
+      {offersLesson && (
+        <Choices<typeof choice>
+          aria-label={share.label}
+          options={['lesson', 'run']}
+          value={choice}
+          labelOf={(option) => share.choices[option]}
+          change={setChoice}
+        />
+      )}
+      {shared === 'lesson' && <ShareOpenLesson />}
+      {shared === 'run' && run.simulation && <UnrunEditsNote run={run.simulation} />}
+      {shared === 'run' &&
         (run.replay ? <IncidentShare incident={run.replay.incident} /> : <ShareRun run={run.simulation} />)}
-      {content === 'page' && <SharePage />}
-      {typeof content === 'object' && <ShareLesson lesson={content} />}
+      {shared === 'page' && <SharePage />}
+      {typeof shared === 'object' && (
+        <ShareLesson link={customLessonLink(shared)} help={recording.share.lessonHelp} file={shared} />
+      )}
     </div>
   )
 }
@@ -51,20 +80,41 @@ function SharePage() {
   )
 }
 
-function ShareLesson({ lesson }: { readonly lesson: LessonJson }) {
+/** The link keeps a custom lesson's fragment as it is, because students' answers are stored by it. */
+function ShareOpenLesson() {
+  const { route, run } = usePage()
+  const { share } = useMessages().lessons
+  const { lesson, fragment } = useStore(route)
+  const custom = useMemo(
+    () => (lesson === CUSTOM_LESSON ? readCustomLessonFragment(fragment, run.registry, inflate) : null),
+    [lesson, fragment, run],
+  )
+  const file = custom?.ok ? custom.value.written : null
+  return <ShareLesson link={pageUrl({ lesson, fragment }).href} help={share.help} file={file} />
+}
+
+interface ShareLessonProps {
+  readonly link: string
+  readonly help: string
+  /** A built-in lesson has no file. */
+  readonly file: LessonJson | null
+}
+
+function ShareLesson({ link, help, file }: ShareLessonProps) {
   const { recording, playlist } = useMessages()
-  const link = customLessonLink(lesson)
-  const save = (): void => download('playlist.json', [JSON.stringify(lesson, null, 2)], 'application/json')
+  const save = (): void => download('playlist.json', [JSON.stringify(file, null, 2)], 'application/json')
   return (
     <>
-      <ShareLink link={link} help={recording.share.lessonHelp} />
+      <ShareLink link={link} help={help} />
       <ShareEmbed link={link} />
-      <SharePart heading={recording.share.file}>
-        <p className="hint">{recording.share.lessonFileHelp}</p>
-        <button type="button" onClick={save}>
-          {playlist.save}
-        </button>
-      </SharePart>
+      {file && (
+        <SharePart heading={recording.share.file}>
+          <p className="hint">{recording.share.lessonFileHelp}</p>
+          <button type="button" onClick={save}>
+            {playlist.save}
+          </button>
+        </SharePart>
+      )}
     </>
   )
 }
