@@ -61,6 +61,7 @@ export function ClusterFields({ draft, original, name, registry, change }: Props
     const typed = typeof value === 'number' ? String(value) : value
     const field = {
       value: typed,
+      form: `plan ${name}`,
       error: validateDraftValue(parameter, typed),
       change: (next: DraftValue) => set(parameter.name, parseDraftValue(parameter, next)),
     }
@@ -96,6 +97,7 @@ export function ClusterFields({ draft, original, name, registry, change }: Props
             key={setting.name}
             label={axisLabel(setting.name, t)}
             spec={setting}
+            keptAs={`plan ${name} ${setting.name}`}
             value={setting === LOSS ? cell.loss : cell.nodes}
             change={(value) => set(setting.name, value)}
           />

@@ -27,6 +27,7 @@ import {
   isAdvisorPlan,
   questionDiffersFromPlan,
 } from './form-state.ts'
+import { keepForms } from './kept-forms.ts'
 import { formRoute, planRoute } from './links.ts'
 import { fitsPage, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
 import { ChangeExperiment, NewExperiment } from './plan-editor.tsx'
@@ -50,6 +51,7 @@ const Thumbnail = thumbnailsFrom(() => import('../thumbnails/experiment-thumbnai
 export function ExperimentsPage({ run }: RunProps) {
   const page = usePage()
   const measurement = measurementOf(page)
+  page.feature(keepForms)
   const { registry } = run
   const at = useStore(page.route, (state) => state.at)
   const fragment = useStore(page.route, (state) => state.fragment)

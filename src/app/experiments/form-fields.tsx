@@ -24,6 +24,7 @@ export function LabelledSelect<T extends string | number>({ label, ...select }: 
 
 interface NumberProps extends LabelProps {
   readonly spec: NumberSpec
+  readonly keptAs: string
   readonly value: number
   change(value: number): void
 }

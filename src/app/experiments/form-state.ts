@@ -13,7 +13,7 @@ export interface FormState {
   readonly draft: ChangedPlan | null
   /** Null until the user types or something is measured. */
   readonly question: TimeoutQuestion | null
-  /** The advisor's configuration text. It may hold secrets, so it must stay in memory. */
+  /** The advisor's configuration text. It may hold secrets, so it must not leave the tab. */
   readonly pasted: PastedConfig | null
   /** The JSON of a race's plan, and the user's cluster with just the faults that the plan leaves out. */
   readonly leftOut: { readonly text: string; readonly scenario: Scenario } | null

@@ -137,6 +137,7 @@ export function SweepForm({ draft, original, registry, change, start }: Props) {
           <LabelledNumber
             label={axisLabel(SEED.name, t)}
             spec={SEED}
+            keptAs="plan seed"
             value={draft.seed ?? DEFAULT_PLAN_SEED}
             change={(seed) => change({ ...draft, seed })}
           />
@@ -212,6 +213,7 @@ function Values({ context, axis, change }: ValuesProps) {
           <NumberListField
             id={id}
             spec={inShownUnit(spec)}
+            keptAs={`plan values ${name}`}
             value={values.join(' ')}
             change={(typed) => change(typed.split(' ').filter(Boolean).map(Number))}
           />

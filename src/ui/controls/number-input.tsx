@@ -1,5 +1,5 @@
 /** The text input behind every number field. A note floats under it, so that the form never moves. */
-import { type ComponentProps, useId, useLayoutEffect, useRef, useState } from 'react'
+import { type ComponentProps, useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import { keepBeside } from '../overlays/floating.ts'
 import './number-input.css'
 
@@ -15,7 +15,17 @@ export interface Interpretation<T> {
 
 export type InputAttributes = Omit<ComponentProps<'input'>, 'value' | 'onChange' | 'type' | 'ref'>
 
+/** A text that is being typed, and the value that the form had with it. */
+export interface TypedText<T> {
+  readonly typed: string
+  readonly value: T
+}
+
 interface Props<T> extends InputAttributes {
+  /** Keeps the text through a reload. It comes back only if the form has the same value again. Memoise it. */
+  readonly kept?:
+    | { read(): TypedText<T> | undefined; write(text: TypedText<T> | undefined): void }
+    | undefined
   readonly value: T
   /** The plain text of `value`, shown unless the user is typing another. */
   readonly text: string
@@ -28,11 +38,19 @@ interface Props<T> extends InputAttributes {
 }
 
 /** Keeps the text as typed while it has the focus or is invalid, and shows the plain value otherwise. */
-export function NumberInput<T>({ value, text, interpret, stepped, change, ...attributes }: Props<T>) {
+export function NumberInput<T>({ value, text, interpret, stepped, change, kept, ...attributes }: Props<T>) {
   const noteId = useId()
   const input = useRef<HTMLInputElement>(null)
   const box = useRef<HTMLSpanElement>(null)
-  const [typed, setTyped] = useState<string | null>(null)
+  const [typed, setTyped] = useState(() => {
+    const earlier = kept?.read()
+    return earlier && Object.is(earlier.value, value) ? earlier.typed : null
+  })
+  useEffect(() => {
+    if (typed === null) return
+    kept?.write({ typed, value })
+    return () => kept?.write(undefined)
+  }, [kept, typed, value])
   const [previous, setPrevious] = useState(value)
   const { value: meant, note, isInvalid, choices = [] } = interpret(typed)
   if (!Object.is(value, previous)) {

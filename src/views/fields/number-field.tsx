@@ -1,15 +1,27 @@
 /** The page's number fields. They join the parser to the input, which may not import the simulator. */
+import { useMemo } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { formatRounds, nearestTick } from '../../model/rounds-input.ts'
+import { typedWork } from '../../session/storage/typed-work.ts'
 import { parseNumberList } from '../../sim/core/input/number-list.ts'
 import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/input/number-text.ts'
 import { smallestStep } from '../../sim/core/math/decimals.ts'
-import { type InputAttributes, type Interpretation, NumberInput } from '../../ui/controls/number-input.tsx'
+import {
+  type InputAttributes,
+  type Interpretation,
+  NumberInput,
+  type TypedText,
+} from '../../ui/controls/number-input.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { shownSize } from './shown-units.ts'
 
-interface Props extends InputAttributes {
+interface FieldProps extends InputAttributes {
   readonly spec: NumberSpec
+  /** The name under which an unfinished or invalid text survives a reload, in a form that keeps its values. */
+  readonly keptAs?: string | undefined
+}
+
+interface Props extends FieldProps {
   /** NaN shows an empty field. */
   readonly value: number
   /** Whether the field may be empty. */
@@ -23,8 +35,9 @@ interface Props extends InputAttributes {
 const STEP_MS = 50
 
 /** A field for one number. Rounds with a time base go to the nearest tick, and the note says so. */
-export function NumberField({ spec, value, optional, checkedByForm, change, ...attributes }: Props) {
+export function NumberField({ spec, value, optional, checkedByForm, keptAs, change, ...attributes }: Props) {
   const t = useMessages()
+  const kept = useKeptText<number>(keptAs)
   const { minimum = Number.NEGATIVE_INFINITY, maximum = Number.POSITIVE_INFINITY } = spec
   const ticksPerRound = spec.unit === 'rounds' && spec.fractional ? spec.timeBase?.ticksPerRound : undefined
   const onTick = (number: number): number =>
@@ -65,6 +78,7 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
       inputMode={minimum < 0 ? 'text' : 'decimal'}
       required={!optional}
       {...attributes}
+      kept={kept}
       value={value}
       text={Number.isNaN(value) ? '' : plain(value)}
       interpret={interpret}
@@ -80,8 +94,7 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
   )
 }
 
-interface ListProps extends InputAttributes {
-  readonly spec: NumberSpec
+interface ListProps extends FieldProps {
   /** Plain numbers separated by spaces. */
   readonly value: string
   /** Gets an empty string unless every number is valid. */
@@ -89,8 +102,9 @@ interface ListProps extends InputAttributes {
 }
 
 /** A field for a list of numbers. */
-export function NumberListField({ spec, value, change, ...attributes }: ListProps) {
+export function NumberListField({ spec, value, keptAs, change, ...attributes }: ListProps) {
   const t = useMessages()
+  const kept = useKeptText<string>(keptAs)
   const textOf = (list: string): string =>
     list.replace(/\S+/g, (one) => String(Number(one) / shownSize(spec)))
   const interpret = (typed: string | null): Interpretation<string> => {
@@ -113,12 +127,17 @@ export function NumberListField({ spec, value, change, ...attributes }: ListProp
     <NumberInput
       required
       {...attributes}
+      kept={kept}
       value={value}
       text={textOf(value)}
       interpret={interpret}
       change={(next) => change(next)}
     />
   )
+}
+
+function useKeptText<T>(name: string | undefined) {
+  return useMemo(() => (name === undefined ? undefined : typedWork<TypedText<T>>(`field ${name}`)), [name])
 }
 
 function valuesOf<T>(reading: Reading<T>): readonly T[] {

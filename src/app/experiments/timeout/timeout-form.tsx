@@ -1,5 +1,5 @@
 /** The advisor's form: the operator's configuration and cluster. */
-import { useId, useState } from 'react'
+import { useEffect, useId, useState } from 'react'
 import {
   CONDITION_RANGES,
   type Conditions,
@@ -20,6 +20,7 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { usePage } from '../../page.ts'
+import { keepQuestion, keptConfig } from '../kept-forms.ts'
 import type { PlanFormProps } from '../sweep-form.tsx'
 import { pasteConfig } from './paste-config.ts'
 import './timeout.css'
@@ -39,9 +40,15 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
   const config = pasted?.config ?? NO_CONFIG
   const [rejection, setRejection] = useState<string | null>(null)
   const isReading = pasted?.reading !== undefined
+  useEffect(() => {
+    // Reading the text needs the parsers, which load with this form.
+    const kept = page.forms.get().pasted ? undefined : keptConfig.read()
+    if (kept) pasteConfig(page.forms, kept.text, kept.chosenId)
+  }, [page])
   const change = (part: Partial<TimeoutQuestion>): void => {
     setRejection(null)
     page.forms.set({ question: { ...question, ...part } })
+    keepQuestion(page.forms)
   }
   const paste = (text: string): void => {
     setRejection(null)
@@ -130,6 +137,7 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
           <NumberField
             id={`${id}-${name}`}
             spec={{ ...CONDITION_RANGES[name], ...(name === 'nodes' && { maximum: registry.maximumNodes }) }}
+            keptAs={`advisor ${name}`}
             value={question[name]}
             change={(value) => change({ [name]: value })}
           />

@@ -2,10 +2,11 @@
 import '../lesson-panel.css'
 import { type FormEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { type Demo, type Mark, mark, type Simulate } from '../../../lessons/exercises/exercise.ts'
+import { type Blank, type Demo, type Mark, mark, type Simulate } from '../../../lessons/exercises/exercise.ts'
 import { EXERCISE_PREFIX, EXERCISES, type ExerciseName } from '../../../lessons/exercises/list.ts'
 import { type DrawnExercise, drawExercise, readSeed } from '../../../lessons/exercises/registry.ts'
 import { keepUnits } from '../../../lessons/lesson-text.ts'
+import { useTyped } from '../../../model/use-typed.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
@@ -57,7 +58,9 @@ function SeededExercise({ run, name }: LessonPanelProps & { readonly name: Exerc
         <h2>{title}</h2>
         {drawn === null && <p className="note">{t.drawing}</p>}
         {drawn === 'failed' && <p role="alert">{later.failed}</p>}
-        {drawn !== null && drawn !== 'failed' && <OpenExercise run={run} exercise={drawn} title={title} />}
+        {drawn !== null && drawn !== 'failed' && (
+          <OpenExercise run={run} exercise={drawn} seed={seed} title={title} />
+        )}
         <div className="exercise-links">
           <button type="button" className="quiet" onClick={drawAgain}>
             {t.another}
@@ -71,10 +74,19 @@ function SeededExercise({ run, name }: LessonPanelProps & { readonly name: Exerc
 
 interface OpenProps extends Omit<LessonPanelProps, 'name'> {
   readonly exercise: DrawnExercise
+  readonly seed: string
   readonly title: string
 }
 
-function OpenExercise({ run, exercise, title }: OpenProps) {
+interface Attempt {
+  readonly written: readonly string[]
+  /** The answers as they were last checked. An answer that has been edited since has no mark. */
+  readonly checked: readonly string[] | null
+  /** Kept with the answers, so that a reload does not turn a copied solution into a completed exercise. */
+  readonly showsKey: boolean
+}
+
+function OpenExercise({ run, exercise, seed, title }: OpenProps) {
   const page = usePage()
   const messages = useMessages()
   const { exercises: t, language } = messages
@@ -84,10 +96,16 @@ function OpenExercise({ run, exercise, title }: OpenProps) {
   )
   const demo = useDemo(run, exercise.demo, title)
   const slot = useStore(page.graph, (state) => state.slot)
-  const [written, setWritten] = useState(() => blanks.map(() => ''))
-  /** The answers as they were last checked. An answer that has been edited since has no mark. */
-  const [checked, setChecked] = useState<readonly string[] | null>(null)
-  const [showsKey, setShowsKey] = useState(false)
+  const [attempt, setAttempt] = useTyped<Attempt>(
+    `${EXERCISE_PREFIX}${exercise.name} ${seed}`,
+    {
+      written: blanks.map(() => ''),
+      checked: null,
+      showsKey: false,
+    },
+    ({ written }) => ({ name: `${exercise.name}.txt`, text: listAnswers(blanks, written), isProgress: true }),
+  )
+  const { written, checked, showsKey } = attempt
   const marks = blanks.map((blank, at) => checked && mark(blank, checked[at] ?? ''))
   const count = (kind: Mark['kind']): number => marks.filter((one) => one?.kind === kind).length
   const isSolved = count('right') === blanks.length
@@ -108,13 +126,13 @@ function OpenExercise({ run, exercise, title }: OpenProps) {
       showsKey,
       written: written[at] ?? '',
       mark: checked?.[at] === written[at] ? (marks[at] ?? null) : null,
-      change: (text) => setWritten(written.with(at, text)),
+      change: (text) => setAttempt({ ...attempt, written: written.with(at, text) }),
     }),
   )
   const check = (event: FormEvent): void => {
     event.preventDefault()
     // A copy, so that checking the same answers again also shows the feedback.
-    setChecked([...written])
+    setAttempt({ ...attempt, checked: [...written] })
   }
   const isOnGraph = table !== undefined && slot !== null && !demo.hasBegun
   const formStep = isOnGraph ? 'table' : 'form'
@@ -169,7 +187,7 @@ function OpenExercise({ run, exercise, title }: OpenProps) {
         {(isSolved || showsKey) && <p className="lesson-why">{why}</p>}
       </div>
       {checked && !isSolved && !showsKey && (
-        <button type="button" onClick={() => setShowsKey(true)}>
+        <button type="button" onClick={() => setAttempt({ ...attempt, showsKey: true })}>
           {t.solution}
         </button>
       )}
@@ -177,6 +195,14 @@ function OpenExercise({ run, exercise, title }: OpenProps) {
       {demo.hasBegun && <SelectedList run={run} />}
     </>
   )
+}
+
+function listAnswers(blanks: readonly Blank[], written: readonly string[]): string {
+  const lines = blanks.map((blank, at) => {
+    const answer = written[at] ?? ''
+    return `${blank.label}\t${answer && blank.kind !== 'number' ? blank.options[Number(answer)]?.text : answer}`
+  })
+  return lines.join('\n')
 }
 
 /** Loads the exercise's run and holds it at the question. `show` plays it from there to the answer. */

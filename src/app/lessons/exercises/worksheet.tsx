@@ -1,5 +1,5 @@
 /** The worksheet page: the exercises of one seed, to print with a key or to export to Moodle. */
-import { type FormEvent, useCallback, useState } from 'react'
+import { type FormEvent, useCallback } from 'react'
 import { type Blank, keyOf, type Problem, type Simulate } from '../../../lessons/exercises/exercise.ts'
 import { worksheetAsGift } from '../../../lessons/exercises/export.ts'
 import { EXERCISE_PREFIX, EXERCISES } from '../../../lessons/exercises/list.ts'
@@ -10,6 +10,7 @@ import {
   MAX_SEED_LENGTH,
   readSeed,
 } from '../../../lessons/exercises/registry.ts'
+import { useTyped } from '../../../model/use-typed.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -31,13 +32,16 @@ export function Worksheet({ run }: RunProps) {
     [wanted],
   )
   const drawn = useDrawn(run, draw)
-  const [omitted, setOmitted] = useState<readonly string[]>([])
-  const [hasKey, setHasKey] = useState(true)
+  const [omitted, setOmitted] = useTyped<readonly string[]>('worksheet omitted', [])
+  const [hasKey, setHasKey] = useTyped('worksheet key', true)
+  const [seed, setSeed] = useTyped(`worksheet seed ${wanted}`, wanted)
   const sheet = drawn === 'failed' ? null : drawn
   const exercises = sheet?.all.filter(({ name }) => !omitted.includes(name)) ?? []
-  const applySeed = (event: FormEvent<HTMLFormElement>): void => {
+  const applySeed = (event: FormEvent): void => {
     event.preventDefault()
-    page.route.update({ at: readSeed(String(new FormData(event.currentTarget).get('seed'))) })
+    // The address holds the seed from now on.
+    setSeed(wanted)
+    page.route.update({ at: readSeed(seed) })
   }
   const saveGift = (): void => {
     if (sheet)
@@ -53,7 +57,13 @@ export function Worksheet({ run }: RunProps) {
         <p className="hint">{t.lead}</p>
         <form className="exercise-buttons" onSubmit={applySeed}>
           <label>
-            {t.seed} <input type="text" name="seed" defaultValue={wanted} maxLength={MAX_SEED_LENGTH} />
+            {t.seed}{' '}
+            <input
+              type="text"
+              value={seed}
+              maxLength={MAX_SEED_LENGTH}
+              onChange={({ target }) => setSeed(target.value)}
+            />
           </label>
           <button type="submit">{t.apply}</button>
         </form>

@@ -4,6 +4,7 @@ import './expected-effect.css'
 import './fault-form.css'
 import { type FormEvent, type ReactNode, useId, useState } from 'react'
 import { actionLabel, fieldError } from '../../../locales/label.ts'
+import { useTypedInDialog } from '../../../model/use-typed.ts'
 import type { Fault } from '../../../sim/core/actions/fault.ts'
 import type { Parameter } from '../../../sim/core/parameters/parameter.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
@@ -42,8 +43,13 @@ export function FaultForm(props: Props) {
   const { form } = t.acting
   const id = useId()
   const { ticksPerRound } = context.timeBase
-  const [draft, setDraft] = useState(first)
-  const [round, setRound] = useState(firstTick === null ? null : firstTick / ticksPerRound)
+  const subject = [fault.kind, first, firstTick]
+  const [draft, setDraft] = useTypedInDialog('fault', subject, first)
+  const [round, setRound] = useTypedInDialog(
+    'fault round',
+    subject,
+    firstTick === null ? null : firstTick / ticksPerRound,
+  )
   const [rejection, setRefused] = useState<InputError | null>(null)
   const about = t.faultMessages[fault.kind]
   const tick = round === null ? firstTick : Math.round(round * ticksPerRound)
@@ -93,6 +99,7 @@ export function FaultForm(props: Props) {
             <NumberField
               id={id}
               spec={{ unit: 'rounds', fractional: true, timeBase: context.timeBase, minimum: 0 }}
+              keptAs="fault round"
               optional
               checkedByForm
               placeholder={form.now}

@@ -5,6 +5,7 @@ import { describeRefusal } from '../../../interop/logs/describe.ts'
 import { startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Refused } from '../../../interop/logs/read.ts'
 import { useRun } from '../../../model/use-run.ts'
+import { useTyped } from '../../../model/use-typed.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -22,7 +23,7 @@ export function LogsForm({ run }: SessionProps) {
   const { logs } = t
   const files = useStore(page.dialogs, (open) => open.logs?.files ?? null)
   const { share, failure } = useReading(files)
-  const [text, setText] = useState('')
+  const [text, setText] = useTyped<string>('logs', '', (typed) => ({ name: 'pasted.log', text: typed }))
   const hasClosed = useRun(run, ({ replay, closedReplay }) => replay === null && closedReplay !== null)
   const isInPlayground = useStore(page.route, asksForLogs)
   const reopen = (): void => {
@@ -78,6 +79,7 @@ export function LogsForm({ run }: SessionProps) {
         <textarea
           rows={6}
           spellCheck={false}
+          autoComplete="off"
           value={text}
           placeholder={EXAMPLE}
           onChange={(event) => setText(event.target.value)}
@@ -86,7 +88,9 @@ export function LogsForm({ run }: SessionProps) {
             const pasted = event.clipboardData.getData('text/plain')
             if (pasted.length <= MAX_SHOWN_LENGTH) return
             event.preventDefault()
-            page.open({ kind: 'logs', files: [pastedFile(`${text && `${text}\n`}${pasted}`)] })
+            const { selectionStart, selectionEnd } = event.currentTarget
+            const parts = [text.slice(0, selectionStart), pasted, text.slice(selectionEnd)]
+            page.open({ kind: 'logs', files: [pastedFile(parts.filter(Boolean).join('\n'))] })
           }}
         />
       </label>

@@ -23,6 +23,8 @@ import { type DraftValue, parseDraftNumber } from './settings-draft.ts'
 import '../../../ui/controls/form.css'
 
 interface Props {
+  /** Tells apart the forms that are on the page together, for keeping an unfinished text. */
+  readonly form?: string
   readonly parameter: Parameter
   /** Labels and hints by parameter name. Defaults to those of the scenario's parameters. */
   readonly named?: Readonly<Record<string, ParameterText>>
@@ -63,6 +65,7 @@ export function ParameterField(props: Props) {
           <span className="entry">
             <NumberField
               id={id}
+              keptAs={`${props.form ?? 'dialog'} ${parameter.name}`}
               spec={inShownUnit({ ...typedRangeOf(parameter), ...spec })}
               // The form's errors state the range in the stored unit.
               checkedByForm={inShownUnit(parameter).bareUnit === undefined}

@@ -5,6 +5,7 @@ import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { describeActions } from '../../../model/describe-actions.ts'
 import { compareWithScenario } from '../../../model/race/start-comparison.ts'
 import { useRun } from '../../../model/use-run.ts'
+import { useTypedInDialog } from '../../../model/use-typed.ts'
 import { rememberSettings, type Settings, withSettings } from '../../../session/commands/new-cluster.ts'
 import { isOriginalSystem } from '../../../session/original-system.ts'
 import { type Device, estimateMegabytes, hasSparseLists, workersOn } from '../../../session/samples/limits.ts'
@@ -38,10 +39,13 @@ export function SettingsForm({ run }: RunProps) {
   const page = usePage()
   const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
-  const [draft, setDraft] = useState(() => settingsDraftOf(scenario))
+  const first = settingsDraftOf(scenario)
+  const [draft, setDraft] = useTypedInDialog('settings', first, first)
   const remembered = rememberSettings(run.store.get().protocolSettings, scenario, run.registry)
   // Each size is derived from these, and not from the size before, so that the digits on the way to it leave no trace.
-  const [chosen, setChosen] = useState<Settings>(
+  const [chosen, setChosen] = useTypedInDialog<Settings>(
+    'chosen settings',
+    first,
     (!isOriginalSystem(scenario) && remembered[scenario.protocol]) || scenario,
   )
   const [refused, setRefused] = useState<InputError | null>(null)

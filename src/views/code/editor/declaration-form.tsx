@@ -2,6 +2,7 @@
 import { useId, useState } from 'react'
 import { fieldError, lookUpLabel } from '../../../locales/label.ts'
 import type { RunHandle } from '../../../session/session.ts'
+import { typedWork } from '../../../session/storage/typed-work.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import {
   type CustomDeclaration,
@@ -62,6 +63,7 @@ export function DeclarationForm({ stamp, settings, change, changeStamp }: Props)
                 id={`${id}-${at}-${number}`}
                 spec={{ minimum: 0 }}
                 checkedByForm
+                keptAs={`declaration ${at} ${number}`}
                 value={one[number]}
                 change={(value) => set(at, { [number]: value })}
               />
@@ -95,17 +97,29 @@ interface DeclarationEditor {
   readonly error: string | null
 }
 
+/** Settings that are not valid yet, and the valid ones that they were edited from. Only those are in the draft. */
+const unfinished = typedWork<Record<'settings' | 'base', readonly CustomSetting[]>>('declaration')
+
 /** Derives a custom protocol's declaration from the form. Its message kinds stay, because the digest depends on them. */
 export function useDeclarationEditor(run: RunHandle): DeclarationEditor {
   const { errors, codeView } = useMessages()
   const { default: initial, minimum, maximum } = codeView.declaring
   const { scenario } = run.store.get()
   const [declares, setDeclares] = useState(() => savedCode(scenario)?.declares)
-  const [settings, change] = useState(declares?.settings ?? [])
+  const [settings, setSettings] = useState(() => {
+    const kept = unfinished.read()
+    const saved = declares?.settings ?? []
+    return kept && JSON.stringify(kept.base) === JSON.stringify(saved) ? kept.settings : saved
+  })
   if (!declares) return { protocol: scenarioDeclaration(scenario, run.registry), error: null }
 
-  const trimmed = settings.map((one) => ({ ...one, name: one.name.trim() }))
-  const read = readCustomDeclaration({ ...declares, settings: trimmed })
+  const readWith = (typed: readonly CustomSetting[]) =>
+    readCustomDeclaration({ ...declares, settings: typed.map((one) => ({ ...one, name: one.name.trim() })) })
+  const change = (typed: readonly CustomSetting[]): void => {
+    setSettings(typed)
+    unfinished.write(readWith(typed).ok ? undefined : { settings: typed, base: declares.settings })
+  }
+  const read = readWith(settings)
   if (read.ok && JSON.stringify(read.value) !== JSON.stringify(declares)) setDeclares(read.value)
   return {
     protocol: customDeclarationOf(declares),

@@ -1,0 +1,38 @@
+/** Keeps the forms of the Experiments page through a reload. */
+import type { TimeoutQuestion } from '../../experiments/advisor/plan.ts'
+import { SYSTEMS } from '../../experiments/advisor/systems.ts'
+import { typedWork } from '../../session/storage/typed-work.ts'
+import { type Store, watchPart } from '../../session/store.ts'
+import type { Page } from '../page.ts'
+import type { FormState } from './form-state.ts'
+
+const keptPlan = typedWork<NonNullable<FormState['draft']>>('plan')
+const keptQuestion = typedWork<Omit<TimeoutQuestion, 'system'> & { readonly systemId: string }>('advisor')
+
+export const keptConfig = typedWork<{ readonly text: string; readonly chosenId: string | undefined }>(
+  'configuration',
+  ({ text }) => ({ name: 'configuration.txt', text }),
+)
+
+/** Restores the forms, except for the pasted configuration, and keeps their changes from then on. */
+export function keepForms({ forms }: Page): void {
+  const { systemId, ...fields } = keptQuestion.read() ?? {}
+  const system = SYSTEMS.find(({ id }) => id === systemId)
+  forms.set({
+    draft: keptPlan.read() ?? null,
+    question: system ? ({ ...fields, system } as TimeoutQuestion) : null,
+  })
+  watchPart(forms, 'draft', (draft) => keptPlan.write(draft ?? undefined))
+  watchPart(forms, 'pasted', (pasted) => {
+    keptConfig.write(pasted?.text ? { text: pasted.text, chosenId: pasted.chosenId } : undefined)
+    keepQuestion(forms)
+  })
+}
+
+/** Call this when the user has changed the advisor's form. What a link has filled in must give way to the next link. */
+export function keepQuestion(forms: Store<FormState>): void {
+  const { question } = forms.get()
+  if (question === null) return
+  const { system, ...fields } = question
+  keptQuestion.write({ ...fields, systemId: system.id })
+}
