@@ -7,6 +7,8 @@ import { IMPLIED_EDITION } from '../migrations/default-timeouts.ts'
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
 import { FURTHEST_TICK } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
+import { fitsDecimals, roundTo, smallestStep } from '../sim/core/math/decimals.ts'
+import { readNumber } from '../sim/core/parameters/parameter.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { TimeBase } from '../sim/core/time/clock.ts'
@@ -15,6 +17,7 @@ import { type ChangedTime, readQuietly, readRules, ticksInMs, warnOfChangedTimes
 import {
   alternativesTo,
   attempt,
+  check,
   childOf,
   entriesOf,
   type Field,
@@ -125,6 +128,8 @@ export const MAX_QUESTIONS = 50
 export const MAX_CHOICES = 8
 export const MAX_TEXT_LENGTH = 1000
 export const MAX_NUMBER = 1_000_000
+/** The page shows no more decimals of a number. */
+export const MAX_DECIMALS = 3
 /** More rounds than this would take too long to reach the answer. */
 export const MAX_ROUNDS = 5000
 /** Teachers have added keys of their own, such as `author`. */
@@ -263,9 +268,10 @@ function readForm(field: Field, nodes: number): AnswerFormJson {
     case 'nodes':
       return { kind, right: readNode(fields.right, nodes) }
     case 'number': {
-      const minimum = readWhole(fields.minimum, { minimum: 0, maximum: MAX_NUMBER })
-      const maximum = readWhole(fields.maximum, { minimum: minimum + 1, maximum: MAX_NUMBER })
-      return { kind, minimum, maximum, right: readWhole(fields.right, { minimum, maximum }) }
+      const minimum = readAnswerNumber(fields.minimum, 0, MAX_NUMBER)
+      const lowest = roundTo(minimum + smallestStep(MAX_DECIMALS), MAX_DECIMALS)
+      const maximum = readAnswerNumber(fields.maximum, lowest, MAX_NUMBER)
+      return { kind, minimum, maximum, right: readAnswerNumber(fields.right, minimum, maximum) }
     }
     case 'choice': {
       const answers = readTexts(fields.answers)
@@ -279,6 +285,22 @@ function readForm(field: Field, nodes: number): AnswerFormJson {
       return { kind, events, right }
     }
   }
+}
+
+/** A whole number comes first, so that a stored "1,500" keeps its meaning. */
+function readAnswerNumber(field: Field, minimum: number, maximum: number): number {
+  const spec = { name: field.name, minimum, maximum, decimals: MAX_DECIMALS }
+  return (
+    readQuietly(field, (quiet) => readWhole(quiet, { minimum, maximum })) ??
+    check(field, readNumber(spec, cleanNumber(required(field), spec)))
+  )
+}
+
+/** Returns the step of a number form's slider: the largest of 1, 0.1 and so on that reaches all these numbers. */
+export function stepFor(...numbers: readonly number[]): number {
+  let decimals = 0
+  while (decimals < MAX_DECIMALS && !numbers.every((number) => fitsDecimals(number, decimals))) decimals++
+  return smallestStep(decimals)
 }
 
 function readNode(field: Field, nodes: number): number {

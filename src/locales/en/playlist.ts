@@ -61,8 +61,9 @@ export const enPlaylist = ({ number }: Format) => ({
   answers: 'The answers. Mark the right one.',
   answer: (place: number): string => `Answer ${number(place)}`,
   isRight: (place: number): string => `Answer ${number(place)} is right`,
-  incomplete:
-    'Give two or more different answers, and mark one. Until then the question is asked without answers.',
+  incomplete: 'Give two or more different answers, and mark one.',
+  unfinished: (place: number): string =>
+    `Finish stop ${number(place)} before you present or share the playlist.`,
   rightNumber: 'The right number',
   rightNode: 'The right node',
   why: 'Explanation, shown last (optional)',

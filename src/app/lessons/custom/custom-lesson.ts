@@ -6,6 +6,7 @@ import {
   type LessonJson,
   type QuestionJson,
   readWrittenLesson,
+  stepFor,
 } from '../../../formats/lesson.ts'
 import {
   type Answer,
@@ -118,8 +119,10 @@ function toForm(form: AnswerFormJson | undefined): AnswerForm {
       return { kind: 'none' }
     case 'choice':
       return { kind: 'choice', choices: form.answers.length }
-    case 'number':
-      return { kind: 'number', unit: 'count', minimum: form.minimum, maximum: form.maximum, step: 1 }
+    case 'number': {
+      const { minimum, maximum, right } = form
+      return { kind: 'number', unit: 'count', minimum, maximum, step: stepFor(minimum, maximum, right) }
+    }
     case 'nodes':
       return { kind: 'nodes', except: [] }
     case 'order':

@@ -1,7 +1,7 @@
 /** The playlist editor. It sits above the side panel's usual content, so that the run stays at hand. */
 import './playlist-editor.css'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../formats/lesson.ts'
+import { type LessonJson, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../formats/lesson.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -14,9 +14,9 @@ import { usePage } from '../../page.ts'
 import { parseScenario } from '../lesson-state.ts'
 import { addMoment } from './add-moment.ts'
 import { ownPlaylist, presentLesson } from './playlist.ts'
-import { playlistToLesson } from './playlist-store.ts'
 import { StopFields } from './stop-fields.tsx'
-import { endOf, type Stop } from './stops.ts'
+import { endOf, isUnfinished, type Stop } from './stops.ts'
+import { playlistToLesson } from './stored-playlist.ts'
 
 export function PlaylistEditor({ run }: RunProps) {
   const page = usePage()
@@ -25,6 +25,9 @@ export function PlaylistEditor({ run }: RunProps) {
   const { playlist, past, future, error, isStored } = useStore(store)
   const { title, stops } = playlist
   const [expanded, setExpanded] = useState<number | null>(null)
+  /** The stop that kept the playlist from being presented or shared. */
+  const [refused, setRefused] = useState<Stop | null>(null)
+  const list = useRef<HTMLOListElement>(null)
   const addButton = useRef<HTMLButtonElement>(null)
   // An open stop's fields would push the new stop and Present out of sight.
   useEffect(() => store.watch(() => store.get().added !== null && setExpanded(null)), [store])
@@ -42,6 +45,19 @@ export function PlaylistEditor({ run }: RunProps) {
     addButton.current?.focus()
     remove()
   }
+  /** Hands the playlist on, unless students would get something other than what the editor shows. */
+  const handOn = (use: (lesson: LessonJson) => void): void => {
+    const invalid = list.current?.querySelector<HTMLInputElement>('input:invalid')
+    const atFault = invalid ? stops.find(({ id }) => id === expanded) : stops.find(isUnfinished)
+    setRefused(atFault ?? null)
+    if (atFault) setExpanded(atFault.id)
+    else use(playlistToLesson(playlist, t.heading))
+    invalid?.focus()
+  }
+  // The message goes once its stop has been finished or removed.
+  const refusedAt = stops.findIndex(
+    (stop) => stop === refused || (stop.id === refused?.id && isUnfinished(stop)),
+  )
   const close = (): void => {
     focusRun()
     page.route.update({ at: null })
@@ -63,7 +79,7 @@ export function PlaylistEditor({ run }: RunProps) {
         <RoundButton icon="close" label={t.close} onClick={close} />
       </div>
       {stops.length === 0 && <p className="hint">{t.empty}</p>}
-      <ol>
+      <ol ref={list}>
         {stops.map((stop, index) => (
           <StopRow
             key={stop.id}
@@ -81,6 +97,7 @@ export function PlaylistEditor({ run }: RunProps) {
       ) : (
         error && <PlaylistNotice error={error} dismiss={() => store.report(null)} />
       )}
+      {refusedAt >= 0 && <p role="alert">{t.unfinished(refusedAt + 1)}</p>}
       {!isStored && <p role="alert">{t.notStored}</p>}
       <button
         ref={addButton}
@@ -93,13 +110,10 @@ export function PlaylistEditor({ run }: RunProps) {
       </button>
       {stops.length > 0 && (
         <div className="playlist-row">
-          <button type="button" onClick={() => presentLesson(page, playlistToLesson(playlist, t.heading))}>
+          <button type="button" onClick={() => handOn((lesson) => presentLesson(page, lesson))}>
             {t.present}
           </button>
-          <button
-            type="button"
-            onClick={() => page.open({ kind: 'share', content: playlistToLesson(playlist, t.heading) })}
-          >
+          <button type="button" onClick={() => handOn((content) => page.open({ kind: 'share', content }))}>
             {t.share}
           </button>
           <button type="button" className="quiet" onClick={() => removeWith(() => store.open(null))}>
@@ -181,7 +195,9 @@ function StopRow({ run, stop, place, isExpanded, toggle, remove }: RowProps) {
       <span className="unseen" role="status">
         {announced && t.moved(place)}
       </span>
-      {isExpanded && <StopFields run={run} stop={stop} scenario={scenario} move={move} remove={remove} />}
+      {isExpanded && (
+        <StopFields run={run} stop={stop} place={place} scenario={scenario} move={move} remove={remove} />
+      )}
     </li>
   )
 }

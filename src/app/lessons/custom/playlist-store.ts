@@ -2,16 +2,20 @@
 
 import type { LessonJson, QuestionJson } from '../../../formats/lesson.ts'
 import { createStore, type Watched } from '../../../session/store.ts'
-import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
-import { type InputError, ok, type Result } from '../../../sim/core/result.ts'
+import type { InputError } from '../../../sim/core/result.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
-import { type CustomLesson, customLessonFragment, readCustomLessonFragment } from './custom-lesson.ts'
-import { completeStop, type Stop } from './stops.ts'
+import type { Stop } from './stops.ts'
+import {
+  isEmpty,
+  lessonToDraft,
+  type PlaylistDraft,
+  readStoredPlaylist,
+  writeStoredPlaylist,
+} from './stored-playlist.ts'
 
-export interface Playlist {
+interface Playlist extends PlaylistDraft {
   /** Edits keep it. A playlist that replaces another has a new one. */
   readonly id: number
-  readonly title: string
   readonly stops: readonly Stop[]
 }
 
@@ -51,22 +55,10 @@ export const REPLACED_KEY = 'gossip-playground-replaced-playlists'
 const MAX_REPLACED = 20
 export const MAX_UNDO_STEPS = 200
 const OTHER_TAB = 'other tab'
-/** A lesson needs a title. The editor shows none for this one, and shares its own word instead. */
-const UNTITLED = '…'
-
-/** Returns the playlist as a lesson file. */
-export function playlistToLesson({ title, stops }: Playlist, untitled: string = UNTITLED): LessonJson {
-  return {
-    rules: RULES_EDITION,
-    version: 1,
-    title: title.trim() || untitled,
-    questions: stops.map(completeStop),
-  }
-}
 
 /**
- * Creates the store. It is stored as its link, and every change is read back from that link, so that it can
- * always be presented, shared and reopened. `storage` may throw.
+ * Creates the store. Every change is read back from its stored form, so that the playlist can always be reopened,
+ * and shared once its questions are finished. `storage` may throw.
  */
 export function createPlaylistStore(
   registry: Registry,
@@ -85,13 +77,12 @@ export function createPlaylistStore(
     isStored: true,
     added: null,
   })
-  const fromLesson = (lesson: LessonJson | null): Playlist => ({
+  const withIds = ({ title, stops }: PlaylistDraft): Playlist => ({
     id: ++lastId,
-    title: lesson && lesson.title !== UNTITLED ? lesson.title : '',
-    stops: lesson?.questions.map((stop) => ({ ...stop, id: ++lastId })) ?? [],
+    title,
+    stops: stops.map((stop) => ({ ...stop, id: ++lastId })),
   })
-  const read = (fragment: string): Result<CustomLesson | null> =>
-    fragment === '' ? ok(null) : readCustomLessonFragment(fragment, registry)
+  const read = (fragment: string) => readStoredPlaylist(fragment, registry)
   const replaced = (): string[] => storage().getItem(REPLACED_KEY)?.split('\n') ?? []
   /** Overwrites only an earlier state of the same playlist. Anything else, readable or not, is kept first. */
   const write = (id: number, fragment: string): void => {
@@ -104,8 +95,7 @@ export function createPlaylistStore(
     known = { id, fragment }
   }
   const save = (next: Pick<PlaylistState, 'playlist' | 'past' | 'future'>): boolean => {
-    const fragment =
-      next.playlist.stops.length > 0 ? customLessonFragment(playlistToLesson(next.playlist)) : ''
+    const fragment = writeStoredPlaylist(next.playlist)
     const check = read(fragment)
     const { playlist, error } = store.get()
     // Saving stamps the current edition, so this warning would never return. It stays until it is dismissed.
@@ -141,10 +131,10 @@ export function createPlaylistStore(
       }
       const { playlist, past } = store.get()
       // All that another tab does between two changes in this one is one undo step.
-      const isStep = stops().length > 0 && lastEdit !== OTHER_TAB
+      const isStep = !isEmpty(playlist) && lastEdit !== OTHER_TAB
       if (isStep) lastEdit = OTHER_TAB
-      const adopted = fromLesson(stored.value?.written ?? null)
-      const corrected = stored.value?.warnings.find(({ code }) => code === 'corrected-rules')
+      const adopted = withIds(stored.value.draft)
+      const corrected = stored.value.warnings.find(({ code }) => code === 'corrected-rules')
       known = { id: adopted.id, fragment }
       store.set({
         playlist: adopted,
@@ -162,7 +152,7 @@ export function createPlaylistStore(
       .filter((fragment) => fragment !== known.fragment)
       .map(read)
     store.set({
-      past: lessons.flatMap((one) => (one.ok && one.value ? [fromLesson(one.value.written)] : [])),
+      past: lessons.flatMap((one) => (one.ok ? [withIds(one.value.draft)] : [])),
     })
   }
 
@@ -189,7 +179,7 @@ export function createPlaylistStore(
     },
     remove: (id) => void change({ stops: stops().filter((stop) => stop.id !== id) }),
     rename: (title) => void change({ title }, 'title'),
-    open: (lesson) => void change(fromLesson(lesson)),
+    open: (lesson) => void change(withIds(lessonToDraft(lesson))),
     undo() {
       const { playlist, past, future } = store.get()
       const previous = past.at(-1)

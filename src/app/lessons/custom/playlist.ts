@@ -6,9 +6,10 @@ import { reportUnsaved, sharedStorage, storageChanges } from '../../../session/s
 import type { Page } from '../../page.ts'
 import { PLAYLIST } from '../../route.ts'
 import { CUSTOM_LESSON, customLessonFragment } from './custom-lesson.ts'
-import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore, playlistToLesson } from './playlist-store.ts'
+import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore } from './playlist-store.ts'
 import { takeSnapshot } from './snapshot.ts'
 import { captureMoment, type Moment } from './stops.ts'
+import { isEmpty, storedPlaylistOf } from './stored-playlist.ts'
 
 /** Returns the playlist that this browser keeps. All its tabs edit the same one. */
 export function ownPlaylist(page: Page): PlaylistStore {
@@ -20,8 +21,8 @@ function openPlaylist({ run }: Page): PlaylistStore {
   storageChanges.watch(opened.reload)
   opened.watch(() => {
     const { playlist, isStored } = opened.get()
-    const toFile = () => ({ name: 'playlist.json', text: JSON.stringify(playlistToLesson(playlist)) })
-    reportUnsaved(PLAYLIST_KEY, isStored || playlist.stops.length === 0 ? undefined : toFile)
+    const toFile = () => ({ name: 'playlist.json', text: JSON.stringify(storedPlaylistOf(playlist)) })
+    reportUnsaved(PLAYLIST_KEY, isStored || isEmpty(playlist) ? undefined : toFile)
   })
   return opened
 }

@@ -4,10 +4,12 @@ import { useId } from 'react'
 import {
   type AnswerFormJson,
   MAX_CHOICES,
+  MAX_DECIMALS,
   MAX_NUMBER,
   MAX_ROUNDS,
   MAX_TEXT_LENGTH,
   type QuestionJson,
+  stepFor,
 } from '../../../formats/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { roundsSpec } from '../../../model/rounds-input.ts'
@@ -22,12 +24,14 @@ import { completeForm, endOf, type Stop, showMoment } from './stops.ts'
 
 interface Props extends RunProps {
   readonly stop: Stop
+  /** Counted from 1. */
+  readonly place: number
   readonly scenario: Scenario
   move(by: 1 | -1): void
   remove(): void
 }
 
-export function StopFields({ run, stop, scenario, move, remove }: Props) {
+export function StopFields({ run, stop, place, scenario, move, remove }: Props) {
   const page = usePage()
   const { playlist: t } = useMessages()
   const id = useId()
@@ -70,22 +74,24 @@ export function StopFields({ run, stop, scenario, move, remove }: Props) {
           {t.replace}
         </button>
       </div>
-      <RoundFields id={id} stop={stop} scenario={scenario} edit={edit} />
+      <RoundFields id={id} place={place} stop={stop} scenario={scenario} edit={edit} />
       {text('question')}
-      {stop.question?.trim() && <AnswerFields id={id} stop={stop} scenario={scenario} edit={edit} />}
+      {stop.question?.trim() && (
+        <AnswerFields id={id} place={place} stop={stop} scenario={scenario} edit={edit} />
+      )}
       {text('why')}
     </div>
   )
 }
 
-interface FieldsProps extends Pick<Props, 'stop' | 'scenario'> {
+interface FieldsProps extends Pick<Props, 'stop' | 'place' | 'scenario'> {
   /** The prefix of the fields' ids. */
   readonly id: string
   edit(change: Partial<QuestionJson>): void
 }
 
 /** Where the stop starts and ends. With both the same it is a still. */
-function RoundFields({ id, stop, scenario: { params }, edit }: FieldsProps) {
+function RoundFields({ id, place, stop, scenario: { params }, edit }: FieldsProps) {
   const { playlist: t } = useMessages()
   const { ticksPerRound } = params
   const [from, to] = [Math.floor(stop.asked), Math.floor(endOf(stop))]
@@ -104,6 +110,7 @@ function RoundFields({ id, stop, scenario: { params }, edit }: FieldsProps) {
       <label htmlFor={`${id}-${key}`}>{t[key]}</label>
       <NumberField
         id={`${id}-${key}`}
+        keptAs={`stop ${place} ${key}`}
         spec={roundsSpec({ minimum, maximum }, params)}
         value={tick / ticksPerRound}
         change={(rounds) => Number.isNaN(rounds) || set(Math.round(rounds * ticksPerRound))}
@@ -126,13 +133,18 @@ function RoundFields({ id, stop, scenario: { params }, edit }: FieldsProps) {
 const NEW_FORMS: Readonly<Record<'aloud' | 'choice' | 'number' | 'nodes', AnswerFormJson | undefined>> = {
   aloud: undefined,
   choice: { kind: 'choice', answers: [], right: 0 },
-  number: { kind: 'number', minimum: 0, maximum: 10, right: 0 },
+  number: { kind: 'number', minimum: 0, maximum: 10, right: Number.NaN },
   nodes: { kind: 'nodes', right: 0 },
 }
 type Kind = keyof typeof NEW_FORMS
 
+/** The range of the students' slider. */
+function rangeFor(right: number) {
+  return { minimum: 0, maximum: Math.max(10 * stepFor(right), Math.ceil(right * 3)) }
+}
+
 /** How the question is answered, and the right answer. */
-function AnswerFields({ id, stop: { form, answered }, scenario, edit }: FieldsProps) {
+function AnswerFields({ id, place, stop: { form, answered }, scenario, edit }: FieldsProps) {
   const { playlist: t } = useMessages()
   return (
     <>
@@ -156,11 +168,11 @@ function AnswerFields({ id, stop: { form, answered }, scenario, edit }: FieldsPr
           <label htmlFor={`${id}-number`}>{t.rightNumber}</label>
           <NumberField
             id={`${id}-number`}
-            spec={{ minimum: 0, maximum: MAX_NUMBER / 10 }}
+            keptAs={`stop ${place} right`}
+            spec={{ minimum: 0, maximum: MAX_NUMBER / 10, decimals: MAX_DECIMALS }}
             value={form.right}
             change={(right) =>
-              Number.isNaN(right) ||
-              edit({ form: { ...form, minimum: 0, maximum: Math.max(10, right * 3), right } })
+              edit({ form: { ...form, ...(!Number.isNaN(right) && rangeFor(right)), right } })
             }
           />
         </>

@@ -74,7 +74,8 @@ export async function showMoment(run: RunHandle, stop: Moment): Promise<void> {
 }
 
 /** Returns the stop as a file holds it, without empty texts and without answers that are not ready. */
-export function completeStop({ id: _, scene, question, why, form, ...rest }: Stop): QuestionJson {
+export function completeStop(stop: QuestionJson & Partial<Stop>): QuestionJson {
+  const { id: _, scene, question, why, form, ...rest } = stop
   const texts = Object.entries({ scene, question, why }).map(([key, text]) => [key, text?.trim()])
   const complete = question?.trim() && form && completeForm(form)
   return {
@@ -84,8 +85,17 @@ export function completeStop({ id: _, scene, question, why, form, ...rest }: Sto
   }
 }
 
-/** Drops the empty choices. Returns null unless two or more different ones are left, one of them the right one. */
+/** Whether a stop asks for an answer that students could not give, or that could not be marked. */
+export function isUnfinished({ question, form }: QuestionJson): boolean {
+  return Boolean(question?.trim()) && form !== undefined && completeForm(form) === null
+}
+
+/**
+ * Drops the empty choices. Returns null unless two or more different ones are left, one of them the right one. A number
+ * form needs its right number.
+ */
 export function completeForm(form: AnswerFormJson): AnswerFormJson | null {
+  if (form.kind === 'number' && Number.isNaN(form.right)) return null
   if (form.kind !== 'choice') return form
   const answers = form.answers.map((answer) => answer.trim()).filter(Boolean)
   const right = answers.indexOf(form.answers[form.right]?.trim() ?? '')

@@ -187,7 +187,8 @@ export function readInteger(name: string, value: unknown, minimum: number, maxim
   return readNumber({ name, minimum, maximum }, value)
 }
 
-function readNumber(
+/** Validates a number within inclusive bounds, with at most `decimals` decimals. */
+export function readNumber(
   { name, minimum, maximum, decimals }: Pick<NumberParameter, 'name' | 'minimum' | 'maximum' | 'decimals'>,
   value: unknown,
 ): Result<number> {

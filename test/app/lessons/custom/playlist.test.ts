@@ -4,10 +4,10 @@ import {
   createPlaylistStore,
   MAX_UNDO_STEPS,
   PLAYLIST_KEY,
-  playlistToLesson,
   REPLACED_KEY,
 } from '../../../../src/app/lessons/custom/playlist-store.ts'
 import { captureMoment, completeStop, showMoment } from '../../../../src/app/lessons/custom/stops.ts'
+import { playlistToLesson } from '../../../../src/app/lessons/custom/stored-playlist.ts'
 import { startLesson } from '../../../../src/app/lessons/lesson-session.ts'
 import { MAX_QUESTIONS, type QuestionJson } from '../../../../src/formats/lesson.ts'
 import type { Run } from '../../../../src/session/session.ts'
@@ -91,6 +91,11 @@ describe('a stop', () => {
   test.each([
     [{ form }, 'missing-key', 'question'],
     [{ asked: 2.5, answered: 40 }, expect.any(String), 'asked'],
+    [
+      { question: 'q', form: { kind: 'number', minimum: 0, maximum: 1, right: 0.0005 } },
+      'too-fine',
+      'form.right',
+    ],
     [{ asked: -1 }, expect.any(String), 'asked'],
     [{ scene: [] }, 'not-a-text', 'scene'],
   ])('with %j is rejected', (change, code, key) => {
@@ -99,6 +104,17 @@ describe('a stop', () => {
     ).toMatchObject({
       error: { code, values: { path: `questions[0].${key}` } },
     })
+  })
+
+  test.each([
+    [{ minimum: 0, maximum: 5, right: 1.5 }, 1.5, 0.1],
+    [{ minimum: 0, maximum: 10, right: '0,125' }, 0.125, 0.001],
+    [{ minimum: 0.25, maximum: 0.75, right: 0.5 }, 0.5, 0.01],
+    [{ minimum: 0, maximum: 5000, right: '1,500' }, 1500, 1],
+  ])('with the number form %j has the answer %d, on a slider with steps of %d', (numbers, right, step) => {
+    const { lesson, written } = read({ ...still, question: 'q', form: { kind: 'number', ...numbers } })
+    expect(written.questions[0].form).toMatchObject({ right })
+    expect(lesson.questions[0].form).toMatchObject({ step })
   })
 
   test('may stand between two ticks, also if that is written as text', () => {
@@ -186,6 +202,28 @@ describe('the editor', () => {
     store.redo()
     expect(open(stored).scenes()).toEqual(['a', 'bcd'])
     expect(open(stored).store.get().playlist.title).toBe('')
+  })
+
+  test('reopens a title without a stop, also after it was replaced', () => {
+    const { store, stored } = open()
+    store.rename('Week ')
+    expect(open(stored).store.get()).toMatchObject({ error: null, playlist: { title: 'Week ', stops: [] } })
+    store.open(read(still).written)
+    const reopened = open(stored).store
+    reopened.undo()
+    expect(reopened.get().playlist.title).toBe('Week ')
+  })
+
+  test.each([
+    { question: 'Who? ', form: { kind: 'choice', answers: ['', 'one'], right: 0 } },
+    { question: 'Who?', form: { kind: 'choice', answers: ['one', '', 'two'], right: 2 } },
+    { question: 'How many?', form: { kind: 'number', minimum: 0, maximum: 10, right: Number.NaN } },
+    { scene: 'The question is being rewritten', form },
+  ])('reopens the unfinished stop %j as it was typed', (typed) => {
+    const { store, stored } = open()
+    store.add(still)
+    store.add({ ...still, ...typed })
+    expect(open(stored).store.get()).toMatchObject({ error: null, playlist: { stops: [still, typed] } })
   })
 
   test('brings back replaced and cleared playlists after a reload', () => {
