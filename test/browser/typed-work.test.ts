@@ -1,0 +1,207 @@
+/** Every field that holds a user's own work still has it after a reload, however unfinished the text is. */
+import type { Locator } from '@playwright/test'
+import { openShare } from './controls.ts'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+type Step = (page: Page) => Promise<unknown>
+
+interface Place {
+  readonly name: string
+  readonly address?: string
+  /** Runs once, before `show`. */
+  readonly prepare?: Step
+  /** Brings the fields on screen, also after the reload. */
+  readonly show?: Step
+  /** Each field's label or locator, and what is typed into it. The last one keeps the focus. */
+  readonly fields: readonly (readonly [string | ((page: Page) => Locator), string])[]
+}
+
+const press = (name: string | RegExp) => (page: Page) =>
+  page.getByRole('button', { name, exact: true }).click()
+const inDialog = (label: string) => (page: Page) =>
+  page.getByRole('dialog').getByLabel(label, { exact: true })
+
+const kill = (page: Page) => call(page, 'act', { kind: 'kill', node: 3 })
+
+const addQuestion = (kind: string) => async (page: Page) => {
+  await press('Add this moment')(page)
+  await press(/^Edit stop 1/)(page)
+  await page.getByLabel('Question (optional)').fill('Who')
+  await page.getByLabel('Type of answer').selectOption(kind)
+  await press(/^Edit stop 1/)(page)
+}
+
+const PLACES: readonly Place[] = [
+  {
+    name: 'a playlist without a stop',
+    address: '/?at=playlist',
+    fields: [['Title of the playlist', 'Week ']],
+  },
+  {
+    name: 'a stop with unfinished choices',
+    address: '/?at=playlist',
+    prepare: addQuestion('choice'),
+    show: press(/^Edit stop 1/),
+    fields: [
+      ['Caption of stop 1', 'The lists '],
+      ['Question (optional)', 'Who detects '],
+      ['Explanation, shown last (optional)', 'Because'],
+      ['Answer 2', 'Nobo'],
+    ],
+  },
+  {
+    name: 'a stop with invalid numbers',
+    address: '/?at=playlist',
+    prepare: addQuestion('number'),
+    show: press(/^Edit stop 1/),
+    fields: [
+      ['The right number', '1.5?'],
+      ['To round', 'last'],
+    ],
+  },
+  {
+    name: 'an exercise',
+    address: '/?lesson=exercise-merge&at=7',
+    fields: [
+      [(page) => page.getByLabel('n0’s counter'), '12'],
+      [(page) => page.getByLabel('n1’s time'), '7o'],
+    ],
+  },
+  {
+    name: 'the worksheet',
+    address: '/?page=worksheet&at=7',
+    fields: [[(page) => page.locator('.worksheet-controls').getByRole('textbox'), 'week-']],
+  },
+  {
+    name: 'a lesson’s task',
+    address: '/?lesson=rumour&at=3-ask',
+    fields: [[(page) => page.getByRole('textbox', { name: 'Your answer' }), '9 rounds, perh']],
+  },
+  {
+    name: 'a new experiment',
+    address: '/?page=experiments&at=custom',
+    show: (page) => page.locator('.measure-fields summary').click(),
+    fields: [
+      [(page) => page.locator('.measure-settings').getByRole('spinbutton').first(), 'long'],
+      [(page) => page.locator('.measure-form').getByRole('spinbutton'), '42'],
+      ['Values', '3 7 1x'],
+    ],
+  },
+  {
+    name: 'the timeout advisor',
+    address: '/?page=experiments&at=timeout',
+    fields: [
+      ['Nodes', '9'],
+      ['Runs for each setting', 'many'],
+      ['Your configuration (optional)', 'gossip_lan {\n  suspicion_mult = '],
+    ],
+  },
+  {
+    name: 'the logs dialog',
+    address: '/?at=logs',
+    fields: [[(page) => page.locator('.logs-form textarea'), 'web-1:\n2025/03/04 09:0']],
+  },
+  {
+    name: 'the lab',
+    address: '/?at=lab',
+    fields: [[(page) => page.getByRole('textbox', { name: 'Script editor' }), 'function onRound(']],
+  },
+  {
+    name: 'a script’s settings',
+    address: '/?at=lab',
+    async prepare(page) {
+      for (const name of ['Script settings', 'Add a setting', 'Script settings']) await press(name)(page)
+    },
+    show: press('Script settings'),
+    fields: [
+      ['Name of the setting', '2 friends'],
+      [(page) => page.locator('.code-declaration').getByRole('spinbutton').last(), 'lots'],
+    ],
+  },
+  {
+    name: 'the settings dialog',
+    show: (page) => page.getByTitle('Change settings').click(),
+    fields: [
+      [inDialog('Nodes'), '7'],
+      [inDialog('Random seed'), '12x'],
+    ],
+  },
+  {
+    name: 'a fault’s form',
+    prepare: kill,
+    show: (page) => page.locator('.lane-bar > button').click(),
+    fields: [[inDialog('Round'), 'soon']],
+  },
+  { name: 'a run’s caption', show: openShare, fields: [['With a caption', 'n3 is about to']] },
+  {
+    name: 'a branch’s name',
+    async prepare(page) {
+      await kill(page)
+      await call(page, 'load', { nodes: 3 })
+    },
+    show: (page) => page.locator('.branches-button').click(),
+    fields: [[(page) => page.locator('.branch input').first(), 'My first']],
+  },
+]
+
+const textOf = (field: Locator) =>
+  field.evaluate((element: HTMLInputElement) => element.value ?? element.textContent)
+
+for (const { name, address, prepare, show, fields } of PLACES)
+  test(`a reload keeps what was typed in ${name}`, async ({ page }) => {
+    const typed = fields.map(([field, text]) => ({
+      field: typeof field === 'string' ? page.getByLabel(field, { exact: true }) : field(page),
+      text,
+    }))
+    await openPage(page, address)
+    await prepare?.(page)
+    await show?.(page)
+    for (const { field, text } of typed) await field.fill(text)
+    await page.reload()
+    await show?.(page)
+    for (const { field, text } of typed) await expect.poll(() => textOf(field)).toBe(text)
+  })
+
+test('closing a dialog discards its changes, also those from before a reload', async ({ page }) => {
+  const nodes = inDialog('Nodes')(page)
+  const open = () => page.getByTitle('Change settings').click()
+  await openPage(page)
+  await open()
+  const original = await nodes.inputValue()
+  await nodes.fill('7x')
+  await page.reload()
+  await open()
+  await expect(nodes).toHaveValue('7x')
+  await press('Cancel')(page)
+  await open()
+  await expect(nodes).toHaveValue(original)
+})
+
+test('a pasted configuration is read again, stays in its tab, and is offered as a file if it is too long to keep', async ({
+  page,
+}) => {
+  const text = page.getByLabel('Your configuration')
+  await openPage(page, '/?page=experiments&at=timeout')
+  await text.fill('encrypt = "hunter2"\ngossip_lan {\n  suspicion_mult = 2\n}')
+  await page.reload()
+  await expect(page.getByRole('row', { name: 'suspicion_mult 2 line 3' })).toBeVisible()
+  expect(await page.evaluate(() => JSON.stringify([{ ...localStorage }, history.state]))).not.toContain(
+    'hunter2',
+  )
+  expect(new URL(page.url())).toMatchObject({ search: '?page=experiments&at=timeout', hash: '' })
+
+  const warning = page.getByText('Your work is not saved')
+  await text.fill(`# ${'x'.repeat(1_000_000)}`)
+  await expect(warning).toBeVisible()
+  await text.clear()
+  await expect(warning).toBeHidden()
+  expect(await page.evaluate(() => JSON.stringify({ ...sessionStorage }))).not.toContain('hunter2')
+})
+
+test('a reload does not turn an exercise’s solution into the student’s own', async ({ page }) => {
+  await openPage(page, '/?lesson=exercise-merge&at=7')
+  await press('Check')(page)
+  await page.getByRole('button', { name: /solution/i }).click()
+  await page.reload()
+  await expect(page.locator('.blank-key')).toHaveCount(12)
+})
