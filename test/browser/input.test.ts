@@ -75,11 +75,11 @@ test('a playlist’s number is explained instead of rounded', async ({ page }) =
   await page.getByLabel('Question (optional)').fill('How many?')
   await page.getByLabel('Type of answer').selectOption('number')
   const right = page.getByLabel('The right number')
-  for (const text of ['2.5', '2,5']) {
+  for (const text of ['2.0005', '2,0005']) {
     await right.fill(text)
     await right.blur()
     await expect(right).toHaveValue(text)
-    await expect(right).toHaveAccessibleDescription(/^2\.5 is not a whole number/)
+    await expect(right).toHaveAccessibleDescription(/^2\.0005 .* 0\.001/)
   }
   const end = page.getByLabel('To round')
   await end.fill('1s')

@@ -21,6 +21,7 @@ const press = (name: string | RegExp) => (page: Page) =>
 const inDialog = (label: string) => (page: Page) =>
   page.getByRole('dialog').getByLabel(label, { exact: true })
 
+const scriptEditor = (page: Page) => page.getByRole('textbox', { name: 'Script editor' })
 const kill = (page: Page) => call(page, 'act', { kind: 'kill', node: 3 })
 
 const addQuestion = (kind: string) => async (page: Page) => {
@@ -43,8 +44,8 @@ const PLACES: readonly Place[] = [
     prepare: addQuestion('choice'),
     show: press(/^Edit stop 1/),
     fields: [
-      ['Caption of stop 1', 'The lists '],
-      ['Question (optional)', 'Who detects '],
+      ['Caption of stop 1', 'The lists'],
+      ['Question (optional)', 'Who detects'],
       ['Explanation, shown last (optional)', 'Because'],
       ['Answer 2', 'Nobo'],
     ],
@@ -104,7 +105,11 @@ const PLACES: readonly Place[] = [
   {
     name: 'the lab',
     address: '/?at=lab',
-    fields: [[(page) => page.getByRole('textbox', { name: 'Script editor' }), 'function onRound(']],
+    // `fill` would let the browser replace highlighted text, with inline styles that the page's policy forbids.
+    async prepare(page) {
+      for (const key of ['ControlOrMeta+a', 'Backspace']) await scriptEditor(page).press(key)
+    },
+    fields: [[scriptEditor, 'function onRound(']],
   },
   {
     name: 'a script’s settings',
