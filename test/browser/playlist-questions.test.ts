@@ -38,8 +38,10 @@ test('an unfinished stop is named and opened, and nothing is presented or shared
       'aria-expanded',
       'true',
     )
+    await expect(page.locator('.playlist').getByRole('alert')).toBeInViewport()
     await expect(page.getByRole('dialog')).toHaveCount(0)
   }
+  await page.setViewportSize({ width: 390, height: 664 })
   await openPage(page, '/?at=playlist')
   await addQuestion(page, 1, 'number')
   // The digits on the way to an invalid text must not become the answer.

@@ -1,6 +1,7 @@
 /** The playlist editor. It sits above the side panel's usual content, so that the run stays at hand. */
 import './playlist-editor.css'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { type LessonJson, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../formats/lesson.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { InputError } from '../../../sim/core/result.ts'
@@ -28,6 +29,7 @@ export function PlaylistEditor({ run }: RunProps) {
   /** The stop that kept the playlist from being presented or shared. */
   const [refused, setRefused] = useState<Stop | null>(null)
   const list = useRef<HTMLOListElement>(null)
+  const refusal = useRef<HTMLParagraphElement>(null)
   const addButton = useRef<HTMLButtonElement>(null)
   // An open stop's fields would push the new stop and Present out of sight.
   useEffect(() => store.watch(() => store.get().added !== null && setExpanded(null)), [store])
@@ -47,12 +49,19 @@ export function PlaylistEditor({ run }: RunProps) {
   }
   /** Hands the playlist on, unless students would get something other than what the editor shows. */
   const handOn = (use: (lesson: LessonJson) => void): void => {
-    const invalid = list.current?.querySelector<HTMLInputElement>('input:invalid')
+    const invalid = list.current?.querySelector('input:invalid')
     const atFault = invalid ? stops.find(({ id }) => id === expanded) : stops.find(isUnfinished)
-    setRefused(atFault ?? null)
-    if (atFault) setExpanded(atFault.id)
-    else use(playlistToLesson(playlist, t.heading))
-    invalid?.focus()
+    if (!atFault) {
+      setRefused(null)
+      use(playlistToLesson(playlist, t.heading))
+      return
+    }
+    flushSync(() => {
+      setRefused(atFault)
+      setExpanded(atFault.id)
+    })
+    // On a phone the panel shows only a few lines.
+    refusal.current?.scrollIntoView({ block: 'nearest' })
   }
   // The message goes once its stop has been finished or removed.
   const refusedAt = stops.findIndex(
@@ -97,7 +106,11 @@ export function PlaylistEditor({ run }: RunProps) {
       ) : (
         error && <PlaylistNotice error={error} dismiss={() => store.report(null)} />
       )}
-      {refusedAt >= 0 && <p role="alert">{t.unfinished(refusedAt + 1)}</p>}
+      {refusedAt >= 0 && (
+        <p ref={refusal} role="alert">
+          {t.unfinished(refusedAt + 1)}
+        </p>
+      )}
       {!isStored && <p role="alert">{t.notStored}</p>}
       <button
         ref={addButton}
