@@ -32,6 +32,21 @@ export function readPair(raw: unknown, nodes: number): Pair | undefined {
   return isWholeBelow(observer, nodes) && isWholeBelow(subject, nodes) ? { observer, subject } : undefined
 }
 
+/** The belief that Why explains. */
+export interface Explained extends Pair {
+  /** The cursor's position when it was set. There, a choice also overrides the step and the selected pair. */
+  readonly tick?: number
+  /** Set if the page picked the observer, and not the user. It then applies only at `tick`. */
+  readonly auto?: true
+}
+
+function readExplained(raw: unknown, nodes: number): Explained | undefined {
+  const pair = readPair(raw, nodes)
+  if (!pair) return undefined
+  const { tick, auto } = raw as Partial<Record<keyof Explained, unknown>>
+  return { ...pair, ...(isPosition(tick) && { tick }), ...(auto === true && { auto }) }
+}
+
 /** Validates a followed stamp. */
 export function readFollowed(raw: unknown, nodes: number): Followed | undefined {
   if (typeof raw !== 'object' || raw === null) return undefined
@@ -46,8 +61,7 @@ export function readFollowed(raw: unknown, nodes: number): Followed | undefined 
 function readCallStep(raw: unknown): CallStep | undefined {
   if (typeof raw !== 'object' || raw === null) return undefined
   const { position, step } = raw as Partial<Record<keyof CallStep, unknown>>
-  const isPosition = typeof position === 'number' && position >= 0 && position < Number.MAX_SAFE_INTEGER
-  return isPosition && isWholeBelow(step, Number.MAX_SAFE_INTEGER) ? { position, step } : undefined
+  return isPosition(position) && isWholeBelow(step, Number.MAX_SAFE_INTEGER) ? { position, step } : undefined
 }
 
 /** Validates the form of a view's name. Only the page knows which views exist. */
@@ -155,6 +169,10 @@ function readTick(raw: unknown): number | undefined {
   return isWholeBelow(raw, Number.MAX_SAFE_INTEGER) ? raw : undefined
 }
 
+function isPosition(value: unknown): value is number {
+  return typeof value === 'number' && value >= 0 && value < Number.MAX_SAFE_INTEGER
+}
+
 function isWholeBelow(value: unknown, bound: number): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < bound
 }
@@ -216,6 +234,8 @@ const TABLE = {
   topic: field<TopicKind | null>({ initial: null, read: readTopic, stays: false }),
   /** The wrongly accused member that is the focus while no other has been chosen or has failed. See `watchAccusations`. */
   accused: field<number | null>({ initial: null, read: readNode, stays: false }),
+  /** The node whose belief Why explains; null leaves it to the page. See `explainedObserverOf`. */
+  explained: field<Explained | null>({ initial: null, read: readExplained, stays: false }),
 }
 
 type FieldName = keyof typeof TABLE

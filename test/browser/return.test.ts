@@ -87,8 +87,9 @@ test('a crash on the way to a round leads back to the last one that was shown', 
   await crashOnReload(page)
   await openPage(page)
   await branchOff(page)
-  const [link, digest] = [await call(page, 'link'), await call(page, 'digest')]
-  await expect.poll(() => page.url()).toBe(link)
+  // The link names the node that the panel explains, so it may change once more when that is drawn.
+  await expect.poll(async () => page.url() === (await call(page, 'link'))).toBe(true)
+  const [link, digest] = [page.url(), await call(page, 'digest')]
   await muteWorkers(page)
   await page.evaluate(() => void window.playground.step(100))
   await expect.poll(() => page.url()).not.toBe(link)

@@ -1,4 +1,5 @@
 /** The panel's sentences about one node's belief, and the path that goes with them. */
+import { openShare } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
@@ -11,8 +12,10 @@ const SCENARIO = {
   actions: [{ at: 80, kind: 'kill', node: 9 }],
 }
 
+const linkAt = (tick: number) => `/#run=${btoa(JSON.stringify({ scenario: SCENARIO, tick, rules: 8 }))}`
+
 async function openCrash(page: Page): Promise<void> {
-  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: SCENARIO, tick: 125, rules: 8 }))}`)
+  await openPage(page, linkAt(125))
   await expect(page.locator('.why .number').first()).toBeVisible()
   await waitForLayout(page)
 }
@@ -28,6 +31,50 @@ test('the heading’s menu explains another node by keyboard, and the chart foll
   const node = await chosen()
   await expect(page.locator('.why li').last()).toContainText(`${node} will presume n9 dead in`)
   await expect(page.locator('.topic')).toContainText(new RegExp(`timestamp at\\s*${node}(?!\\d\\d)`))
+})
+
+const explainedIn = (page: Page) => page.locator('.why select option:checked')
+
+/** Opens the Share dialog's link in a page that has not seen the run. */
+async function followLink(page: Page): Promise<void> {
+  await openShare(page)
+  const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
+  await page.goto('about:blank')
+  await openPage(page, link)
+}
+
+test('a reload, a link and a saved run explain the node that was chosen', async ({ page }) => {
+  await openCrash(page)
+  await expect(explainedIn(page)).not.toHaveText('n2')
+  await page.getByRole('combobox', { name: 'The node to explain' }).selectOption({ label: 'n2' })
+  await page.reload()
+  await expect(explainedIn(page)).toHaveText('n2')
+  await followLink(page)
+  await expect(explainedIn(page)).toHaveText('n2')
+
+  await openShare(page, 'File')
+  const downloading = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  const file = await (await downloading).path()
+  await page.goto('about:blank')
+  await openPage(page)
+  await openShare(page, 'File')
+  await page.locator('.share-dialog input[type=file]').setInputFiles(file)
+  await expect(explainedIn(page)).toHaveText('n2')
+})
+
+test('a link explains the node that the page has kept to since an earlier round', async ({ page }) => {
+  await openPage(page, linkAt(175))
+  const fresh = await explainedIn(page).textContent()
+  await page.goto('about:blank')
+  await openPage(page, linkAt(95))
+  const kept = await explainedIn(page).textContent()
+  expect(kept).not.toBe(fresh)
+  await call(page, 'step', 8)
+  await expect(page.locator('.why h2')).toContainText('presumes n9 dead')
+  await followLink(page)
+  await expect(page.locator('.why h2')).toContainText('presumes n9 dead')
+  await expect(explainedIn(page)).toHaveText(kept)
 })
 
 test('during playback the block keeps its place and height, and says only its last sentence', async ({

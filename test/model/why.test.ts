@@ -7,7 +7,7 @@ import { zh } from '../../src/locales/zh.ts'
 import { readMemberLists } from '../../src/model/lists/rows.ts'
 import { readAges } from '../../src/model/simulated/ages.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
-import { explainedObserverOf, observerChoiceOf, observersOf } from '../../src/model/why/observer.ts'
+import { chooseObserver, explainedObserverOf, observersOf } from '../../src/model/why/observer.ts'
 import { causesOf } from '../../src/model/why/path.ts'
 import { numberedHops, readWhy } from '../../src/model/why/sentences.ts'
 import { topicOf } from '../../src/session/topic/topic.ts'
@@ -409,7 +409,7 @@ describe('the explained node', () => {
   test('is the one chosen in the menu, for the chart and the graph too', async () => {
     const run = await openAt(140, { seed: 21, actions: [kill(80, 9)] })
     const observer = observersOf(run, 9).find((node) => node !== explainedObserverOf(run))
-    observerChoiceOf(run.viewState).set({ choice: { member: 9, observer, tick: 140 } })
+    chooseObserver(run, observer, 9)
     await drawAt(run, 200)
     expect([readTracedCluster(run, en).explained(), chartedOf(run)]).toEqual([observer, observer])
   })

@@ -26,6 +26,7 @@ const chosen: ViewState = {
   story: { observer: 1, lanes: [0, 1], rangeMs: [500, 2000], omit: ['values'] },
   chart: 'traffic',
   accused: 1,
+  explained: { observer: 2, subject: 1, tick: 33.25, auto: true },
 }
 
 describe('the view state', () => {
@@ -54,6 +55,7 @@ describe('the view state', () => {
       story: null,
       chart: null,
       accused: null,
+      explained: null,
     })
   })
 
@@ -100,6 +102,7 @@ describe('the view state', () => {
       story: null,
       chart: null,
       accused: null,
+      explained: null,
     })
   })
 
@@ -115,6 +118,7 @@ describe('the view state', () => {
     expect(fitted(3)).toEqual({ ...chosen, selected: null, pair: null, followed: null })
     expect(fitted(1)).toEqual({
       ...chosen,
+      explained: null,
       accused: null,
       story: null,
       selected: null,

@@ -5,7 +5,7 @@ import { ageMeasureOf, lacksAgeChart } from '../../model/simulated/ages.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
 import { latestDetection, tradeOffOf } from '../../model/trade-off.ts'
 import { useLive } from '../../model/use-run.ts'
-import { explainedObserverOf, observerChoiceOf } from '../../model/why/observer.ts'
+import { explainedObserverOf } from '../../model/why/observer.ts'
 import { isOriginalSystem } from '../../session/original-system.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
@@ -50,7 +50,7 @@ export function TopicSection({ run: handle, isExpanded }: Props) {
   const guideNeedsRoom = useStore(guide, ({ needsRoom }) => needsRoom)
   const isLow = useMedia(PHONE) && !isExpanded
   const isHeld = useStore(timeout, (state) => state.isHeld)
-  const explained = useStore(observerChoiceOf(run.viewState), () => explainedObserverOf(run))
+  const explained = useStore(run.viewState, () => explainedObserverOf(run))
   // Sentences that appeared during a drag would push the chart from under the pointer.
   const [hasRoom, setHasRoom] = useState(explained !== null)
   if (!isHeld && hasRoom !== (explained !== null)) setHasRoom(explained !== null)

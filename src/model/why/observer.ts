@@ -1,9 +1,8 @@
 /** Chooses the node whose belief about the focus member is explained. The graph and the age chart highlight it. */
 import { greatest, least, range, sort } from 'd3'
 import type { Run } from '../../session/session.ts'
-import { createStore } from '../../session/store.ts'
 import { failedMember, isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
-import type { ViewStateStore } from '../../session/view-state.ts'
+import type { Explained, ViewStateStore } from '../../session/view-state.ts'
 import { isFailed, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -14,19 +13,10 @@ import { observerInStep } from '../simulated/current-step.ts'
 import { topicSidesOf } from '../traced/topic-sides.ts'
 import { causesOf, watches } from './path.ts'
 
-interface Choice {
+interface Shown {
   readonly member: number
   readonly observer: number
-  /** The cursor's position when the node was chosen. */
   readonly tick: number
-}
-
-/** The user's choice in the menu. It holds until the focus member changes, or a step is about another node. */
-export const observerChoiceOf = perObject((_: ViewStateStore) =>
-  createStore<{ readonly choice: Choice | null }>({ choice: null }),
-)
-
-interface Shown extends Choice {
   readonly scenario: Scenario
   /** The tick at which the member's outage began; null while the member is running. */
   readonly outage: number | null
@@ -50,24 +40,54 @@ export function explainedObserverOf(run: Run): number | null {
   const memory = lastShownOf(viewState)
   if (kind === 'update' || !needsExplaining(run, member, memory.shown) || topicSidesOf(run)) return null
 
-  const observers = observersOf(run, member)
-  const { choice } = observerChoiceOf(viewState).get()
-  const { pair } = viewState.get()
-  const chosen = choice?.member === member ? choice : undefined
+  const { explained } = viewState.get()
   const stopTick = frame.up[member] ? frame.frozenTick[member] : frame.sinceTick[member]
   const outage = isRunning(frame, member) ? null : (stopTick ?? null)
-  const byPriority = [
-    chosen?.tick === frame.tick ? chosen.observer : undefined,
-    observerInStep(run, member),
-    pair?.subject === member ? pair.observer : undefined,
-    chosen?.observer,
-    memory.shown && staysShown(run, memory.shown, member, outage) ? memory.shown.observer : undefined,
-  ]
-  const observer =
-    byPriority.find((node) => observers.includes(node ?? -1)) ?? defaultObserver(run, member, observers)
+  const kept = memory.shown && staysShown(run, memory.shown, member, outage) ? memory.shown.observer : null
+  const observer = pickObserver(run, member, explained, kept)
   if (observer === undefined) return null
   memory.shown = { member, observer, outage, tick: frame.tick, scenario: schedule.scenario }
   return observer
+}
+
+/** `kept` is the node that the page has explained so far, if it should stay. */
+function pickObserver(
+  run: Run,
+  member: number,
+  explained: Explained | null,
+  kept: number | null,
+): number | undefined {
+  const observers = observersOf(run, member)
+  const { pair } = run.viewState.get()
+  const stored = explained?.subject === member ? explained : null
+  const isAtCursor = stored?.tick === run.frame.tick
+  const byPriority = [
+    isAtCursor && !stored.auto ? stored.observer : null,
+    observerInStep(run, member),
+    pair?.subject === member ? pair.observer : null,
+    isAtCursor || !stored?.auto ? stored?.observer : null,
+    kept,
+  ]
+  return byPriority.find((node) => observers.includes(node ?? -1)) ?? defaultObserver(run, member, observers)
+}
+
+/** Explains this node's belief, for as long as the member is the focus and no step is about another node. */
+export function chooseObserver({ viewState, frame }: Run, observer: number, member: number): void {
+  viewState.set({ explained: { observer, subject: member, tick: frame.tick } })
+}
+
+/**
+ * Stores the explained node in the view state if a link to this moment would otherwise explain another. That happens
+ * because the page keeps to one node while the run plays, and a link opens without that history.
+ */
+export function storeExplainedObserver(run: Run): void {
+  const observer = explainedObserverOf(run)
+  if (observer === null) return
+  const { viewState, frame } = run
+  const { member } = topicOf(run)
+  const { explained } = viewState.get()
+  if (observer !== pickObserver(run, member, explained, null))
+    viewState.set({ explained: { observer, subject: member, tick: frame.tick, auto: true } })
 }
 
 /**

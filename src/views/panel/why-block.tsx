@@ -5,9 +5,9 @@ import { nodeName } from '../../locales/node-name.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
 import { ringedNodeOf } from '../../model/simulated/ringed-node.ts'
 import { usePlayer } from '../../model/use-run.ts'
-import { observerChoiceOf, observersOf } from '../../model/why/observer.ts'
+import { chooseObserver, observersOf, storeExplainedObserver } from '../../model/why/observer.ts'
 import { readWhy, type Sentence } from '../../model/why/sentences.ts'
-import type { LiveProps } from '../../session/session.ts'
+import { type LiveProps, peek } from '../../session/session.ts'
 import { Select } from '../../ui/controls/select.tsx'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -33,8 +33,10 @@ export function WhyBlock({ run, observer, member, isBrief, isHeld }: Props) {
   const [before = '', after = ''] = heading.split(new RegExp(`\\b${nodeName(observer)}\\b`))
   const block = useSteadyHeight(isPlaying || isHeld)
   const list = useRing(run, observer, isBrief)
-  const choose = (node: number): void =>
-    observerChoiceOf(run.viewState).set({ choice: { member, observer: node, tick: run.frame.tick } })
+  const isResting = usePlayer(run, ({ playing, cursorTick }) => !playing && cursorTick === run.frame.tick)
+  useEffect(() => {
+    if (isResting) storeExplainedObserver(peek(run))
+  })
   const shown = isPlaying ? sentences.slice(-1) : sentences
   return (
     <div className="why" data-brief={isBrief || undefined} ref={block}>
@@ -45,7 +47,7 @@ export function WhyBlock({ run, observer, member, isBrief, isHeld }: Props) {
           options={observersOf(run, member)}
           value={observer}
           labelOf={nodeName}
-          change={choose}
+          change={(node) => chooseObserver(run, node, member)}
         />
         <Names>{after}</Names>
       </h2>

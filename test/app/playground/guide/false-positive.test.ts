@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { pickFalsePositive } from '../../../../src/app/playground/guide/false-positive.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { readAges } from '../../../../src/model/simulated/ages.ts'
-import { observerChoiceOf, observersOf } from '../../../../src/model/why/observer.ts'
+import { chooseObserver, observersOf } from '../../../../src/model/why/observer.ts'
 import { topicOf } from '../../../../src/session/topic/topic.ts'
 import { isFailed } from '../../../../src/sim/core/members/belief.ts'
 import { drawAt, openLocalRun } from '../../../support/open-run.ts'
@@ -28,7 +28,7 @@ test('the false positive is about the focus member, even if the chart follows a 
       if (!observers.some((node) => isFailed(run.frame.beliefs[node * 12 + member]))) continue
       run.viewState.dispatch({ type: 'highlight', member })
       for (const observer of observers) {
-        observerChoiceOf(run.viewState).set({ choice: { member, observer, tick } })
+        chooseObserver(run, observer, member)
         if (readAges({ run, frame: run.frame, t: en }, member).marks.length > 0) continue
         expect(pickFalsePositive(run, en).member).toBe(member)
         checked++
