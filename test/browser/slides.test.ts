@@ -24,7 +24,7 @@ async function openNotes(page, embedded, doctype = '<!doctype html>') {
 }
 
 const scenario = { nodes: 5, seed: 7, actions: [{ at: 40, kind: 'kill', node: 3 }] }
-const CRASH = `#run=${Buffer.from(JSON.stringify({ scenario, tick: 50 })).toString('base64url')}`
+const CRASH = `#run=${Buffer.from(JSON.stringify({ scenario, tick: 50, caption: 'Who notices first?' })).toString('base64url')}`
 
 /** Each link, and what shows that it has opened. */
 const LINKS = [
@@ -55,7 +55,7 @@ for (const [kind, embed] of Object.entries(EMBEDDINGS)) {
     await expect(frame.locator('.graph-text')).toContainText('killed')
     await frame.evaluate(() => dispatchEvent(new Event('beforeprint')))
     await page.emulateMedia({ media: 'print' })
-    const parts = ['.printed-picture', '.caption-words', '.stage-foot .legend', '.position']
+    const parts = ['.caption', '.printed-picture', '.caption-words', '.stage-foot .legend', '.position']
     const { boxes, height } = await frame.evaluate(
       (selectors) => ({
         boxes: selectors.map((one) => document.querySelector(one).getBoundingClientRect().toJSON()),
@@ -63,7 +63,7 @@ for (const [kind, embed] of Object.entries(EMBEDDINGS)) {
       }),
       parts,
     )
-    expect(boxes[0].height).toBeGreaterThan(height / 2)
+    expect(boxes[1].height).toBeGreaterThan(height / 2)
     for (const [index, box] of boxes.entries()) {
       expect(box.height, parts[index]).toBeGreaterThan(0)
       expect(box.top, parts[index]).toBeGreaterThanOrEqual((boxes[index - 1]?.bottom ?? 0) - 1)
