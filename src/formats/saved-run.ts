@@ -26,6 +26,7 @@ const KEYS = [
   'version',
   'scenario',
   'tick',
+  'stepping',
   'speed',
   'digest',
   'rules',
@@ -68,11 +69,12 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
   if (!read.ok) for (const [at, item] of items.entries()) checkBranch(item, takes[at] ?? {}, registry)
   const run = check(list, read)
 
-  const { viewState, tick, speed, digest, rules } = run
+  const { viewState, tick, stepping, speed, digest, rules } = run
   const isShown = (name: unknown): boolean => !name || !views || views.includes(name as string)
   const given = {
     ...compactViewState(raw),
     tick: raw.tick,
+    stepping: raw.stepping,
     speed: raw.speed,
     digest: raw.digest,
     rules: raw.rules,
@@ -80,6 +82,7 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
   warnOfChanges(field, given, {
     ...viewState,
     tick,
+    stepping,
     speed: raw.speed === 'top' ? 'top' : speed,
     digest,
     rules,

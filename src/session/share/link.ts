@@ -14,11 +14,16 @@ import { readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
 import type { inflate } from './deflate.ts'
 
+/** What Next step kept to when it led to a position: the topic's steps, or all of them. */
+const STEPPING = ['topic', 'all'] as const
+
 /** A link's contents. */
 export interface SharedRun {
   readonly scenario: Scenario
   /** The cursor's position. */
   readonly tick: number
+  /** Set if a step is in the spotlight. The position does not tell, since a step may end where a tick does. */
+  readonly stepping?: (typeof STEPPING)[number] | undefined
   /** Rounds per second. If absent, the current or default speed applies. */
   readonly speed?: number | undefined
   /** The view state. Omitted fields have their defaults. */
@@ -169,12 +174,13 @@ function endOfObject(json: string): number | null {
 
 /** Returns a run's fragment. Defaults are omitted to keep the QR code small. */
 export function writeFragment(
-  { scenario, tick, speed, viewState, digest, rules = RULES_EDITION }: SharedRun,
+  { scenario, tick, stepping, speed, viewState, digest, rules = RULES_EDITION }: SharedRun,
   registry: Registry,
 ): string {
   const given = {
     scenario: withoutDefaults(scenario, registry),
     tick,
+    stepping,
     speed: writeSpeed(speed),
     digest,
     rules,
@@ -231,11 +237,13 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   if (!read.ok) return read
   const scenario = read.value
   const tick = readPosition(wanted, 0)
+  const stepping = STEPPING.find((one) => one === given.stepping)
   const viewState = readViewState(raw, scenario.nodes)
   const twin = viewState.twin && withFormerPreset(viewState.twin, rules, registry)
   return ok({
     scenario,
     tick,
+    ...(stepping && { stepping }),
     speed: readSpeed(speed),
     viewState: twin ? { ...viewState, twin: withFormerTimeout(twin, scenario, rules, registry) } : viewState,
     // The digest is only valid at its original position.

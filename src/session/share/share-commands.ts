@@ -15,6 +15,7 @@ import { comparisonMayDiffer } from '../comparison/corrected-comparison.ts'
 import { type ExportFormat, writeExport } from '../exports/export.ts'
 import { recordingKindOf } from '../recording/recording.ts'
 import { type Device, megabytesToConfirm } from '../samples/limits.ts'
+import type { ViewState } from '../view-state.ts'
 import { renumberVisit } from '../visits.ts'
 import { type FailedTest, type SavedRun, serializeRunFile } from './file.ts'
 import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
@@ -53,30 +54,42 @@ export function createShareCommands(
 } {
   const { registry, store, viewState, cursor, commands, wanted, reportError } = parts
   /** Returns the followed member if the link of a large cluster would show another, since it samples only one. */
-  const hiddenFollowed = (scenario: Scenario): number | null => {
-    const { followed, focus, selected } = viewState.get()
-    if (followed === null || recordingKindOf(scenario, registry) !== 'samples') return null
+  const hiddenFollowed = (
+    scenario: Scenario,
+    { followed, focus, selected }: Partial<ViewState>,
+  ): number | null => {
+    if (!followed || recordingKindOf(scenario, registry) !== 'samples') return null
     return (focus ?? selected ?? followed.member) === followed.member ? null : followed.member
   }
-  const share = (): SharedRun => {
-    const focus = hiddenFollowed(wanted.scenario) ?? viewState.get().focus
-    const { cursorTick, roundsPerSecond: speed } = cursor.store.get()
+  const share = (overrides: Partial<SharedRun> = {}): SharedRun => {
+    const { cursorTick, roundsPerSecond: speed, playing, lastMove, followsFocus } = cursor.store.get()
+    const {
+      scenario = wanted.scenario,
+      tick = wanted.isPending ? wanted.tick : cursorTick,
+      viewState: view = viewState.get(),
+    } = overrides
+    const isAtStep = lastMove === 'message' && !playing && tick === cursorTick
     return {
-      scenario: wanted.scenario,
-      tick: wanted.isPending ? wanted.tick : cursorTick,
+      scenario,
+      tick,
+      ...(isAtStep && { stepping: followsFocus ? 'topic' : 'all' }),
       speed,
-      // The goal belongs to the challenge, which is not shared.
-      viewState: { ...viewState.get(), focus, goal: null },
       digest: wanted.isPending ? null : cursor.digest(),
       rules: RULES_EDITION,
+      ...overrides,
+      // The goal belongs to the challenge, which is not shared.
+      viewState: { ...view, focus: hiddenFollowed(scenario, view) ?? view.focus ?? null, goal: null },
     }
   }
   const saved = (): SavedRun => ({ ...share(), branches: wanted.branches, branch: store.get().branch })
   const openShared = async (shared: SharedRun): Promise<void> => {
     viewState.open(shared.viewState)
-    if (hiddenFollowed(shared.scenario) !== null) viewState.dispatch({ type: 'follow', update: null })
+    if (hiddenFollowed(shared.scenario, viewState.get()) !== null)
+      viewState.dispatch({ type: 'follow', update: null })
     if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
     await wanted.caughtUp()
+    if (shared.stepping && cursor.store.get().cursorTick === shared.tick)
+      cursor.store.set({ lastMove: 'message', followsFocus: shared.stepping === 'topic' })
     resolveFollowedRound()
     const checked = reportError(checkSharedDigest(share(), shared))
     if (checked.ok && comparisonMayDiffer(shared.rules, shared.scenario, viewState.get().twin, registry))
@@ -146,7 +159,7 @@ export function createShareCommands(
   return {
     openShared,
     fragment(overrides) {
-      const fragment = writeFragment({ ...share(), ...overrides }, registry)
+      const fragment = writeFragment(share(overrides), registry)
       return fragment.length > MAXIMUM_CHARACTERS ? err('too-long-for-link') : ok(fragment)
     },
     saved,
