@@ -92,6 +92,66 @@ for (const [[device, viewport], runs] of combinations(DEVICES, [2, 1]))
       })
   })
 
+test('a race is saved with both runs and its result, in every format', async ({ page }) => {
+  await openRun(page, { caption: 'Who wins?' })
+  await call(page, 'twin', {
+    ...SCENARIO,
+    params: { tFailMs: 1000 },
+    actions: [{ at: 40, kind: 'kill', node: 4 }],
+  })
+  await expect(page.locator('.standing').last()).toContainText('first, after')
+  const shown = await page
+    .locator('.caption, .comparison-answer, .comparison-panel dd, .standing')
+    .allTextContents()
+  expect(shown).toHaveLength(8)
+  // Each frame of an export begins with the presenter's caption. The page itself writes no text on a canvas here.
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
+      window.lastFrame = text === 'Who wins?' ? text : window.lastFrame + text
+      fillText.call(this, text, ...rest)
+    }
+  })
+  const expectRace = (words: string, format: string): void => {
+    for (const text of shown.flatMap((each) => each.split(/ (?=\d+ false positive)/)))
+      expect(squeezed(words), format).toContain(squeezed(text))
+    expect(squeezed(words).match(/round16·/g), `${format} has a caption for each run`).toHaveLength(2)
+  }
+  const expectSaved = async (name: string): Promise<void> => {
+    await Promise.all([page.waitForEvent('download'), button(page, name).click()])
+    expectRace(await page.evaluate(() => window.lastFrame), name)
+    await page.evaluate(() => delete window.lastFrame)
+  }
+
+  await openShare(page, 'Picture', 'Animation', 'Export')
+  await page.getByLabel('From round').fill('15')
+  await page.getByLabel('Played at').selectOption('8')
+  await expectSaved('Save as GIF')
+  await expectSaved('Picture (PNG)')
+  expectRace((await savePicture(page)).words, 'SVG')
+  const [events] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('group', { name: 'Timeout 1 s' }).getByRole('button', { name: 'JSON lines' }).click(),
+  ])
+  expect(await readFile(await events.path(), 'utf8')).toContain('"tFailMs":1000')
+
+  await page.keyboard.press('Escape')
+  await button(page, 'More controls').click()
+  await button(page, 'Record a video').click()
+  if (!(await button(page, 'Stop recording and save').isVisible()))
+    await button(page, 'More controls').click()
+  await expectSaved('Stop recording and save')
+})
+
+test('a picture says whose beliefs it shows', async ({ page }) => {
+  await openRun(page, { observer: 1 })
+  await expect(page.locator('.banner')).toContainText('yet to detect 1 silent member')
+  await openShare(page, 'Picture')
+  expect((await savePicture(page)).words).toContain(
+    squeezed('Viewing as n1 · It has yet to detect 1 silent member'),
+  )
+})
+
 test('two views are saved side by side', async ({ page }) => {
   await openRun(page, { view: 'space-time', beside: 'matrix' })
   await openShare(page, 'Picture')

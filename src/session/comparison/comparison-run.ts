@@ -114,7 +114,7 @@ function besideMessages(position: number): number {
   return Number.isInteger(position) ? position : position + NUDGE
 }
 
-/** Gives both runs one selection and topic, as far as each has those nodes. */
+/** Gives both runs one selection, topic and observer, as far as each has those nodes. */
 function shareViewState(first: Run, second: Run): { refresh(): void; end(): void } {
   // What a smaller run had to leave out must not be cleared in the larger one.
   let isCopying = false
@@ -123,7 +123,7 @@ function shareViewState(first: Run, second: Run): { refresh(): void; end(): void
     const state = from.viewState.get()
     const { muted, arrange, present, topic } = state
     const valid = readViewState(state, to.trace.nodes)
-    const { selected = null, focus = null, followed = null, accused = null } = valid
+    const { selected = null, focus = null, followed = null, accused = null, observer = null } = valid
     isCopying = true
     to.viewState.load({
       muted,
@@ -133,6 +133,7 @@ function shareViewState(first: Run, second: Run): { refresh(): void; end(): void
       selected,
       focus,
       accused,
+      observer,
       followed: followed && state.followed,
     })
     isCopying = false

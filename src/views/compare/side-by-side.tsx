@@ -15,7 +15,7 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MIN_WIDTH_XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { OnStage } from '../canvas/stage-pictures.tsx'
+import { OnStage, type Place } from '../canvas/stage-pictures.tsx'
 import { Captioned } from '../caption/captioned.tsx'
 import { type View, whyUnsupported } from '../registry.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from './linked-views.ts'
@@ -62,7 +62,7 @@ export function SideBySide({
       data-narrated={narrated}
       aria-busy={!areInSync(run, otherRun)}
     >
-      {(isOtherFirst ? [there, here] : [here, there]).map((linked) => {
+      {(isOtherFirst ? [there, here] : [here, there]).map((linked, position) => {
         const { side } = linked
         const index = side === 'here' ? 0 : 1
         const [own, other] = side === 'here' ? [run, otherRun] : [otherRun, run]
@@ -99,6 +99,7 @@ export function SideBySide({
               ) : (
                 <Picture
                   heading={fullNames[side]}
+                  place={position === 0 ? 'first' : 'second'}
                   view={view}
                   run={own}
                   other={form === 'race' ? other : null}
@@ -140,13 +141,14 @@ function RaceHeading({
 
 interface PictureProps extends Pick<Props, 'run' | 'view'> {
   readonly heading: string
+  readonly place: Place
   /** The run whose differences are to be marked, if any. */
   readonly other: RunHandle | null
   readonly linked: LinkedView
   readonly hasCaption: boolean
 }
 
-function Picture({ heading, view, run, other, linked, hasCaption }: PictureProps) {
+function Picture({ heading, place, view, run, other, linked, hasCaption }: PictureProps) {
   const reason = whyUnsupported(view.name, useCapabilities(run), useMessages().views)
   const compared = useMemo(() => other && createComparedRun(peek(run), peek(other)), [run, other])
   return (
@@ -154,12 +156,7 @@ function Picture({ heading, view, run, other, linked, hasCaption }: PictureProps
       <LinkedViewContext value={linked}>
         <Captioned run={run} views={hasCaption ? [view.name] : []}>
           <div className="compared-view" data-hold={view.name !== 'graph' || undefined}>
-            <OnStage
-              run={run}
-              view={view.name}
-              place={linked.side === 'there' ? 'second' : 'first'}
-              heading={heading}
-            >
+            <OnStage run={run} view={view.name} place={place} heading={heading}>
               {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
             </OnStage>
           </div>

@@ -1,5 +1,6 @@
 /** Builds the graph's scene for a run that is not on screen, at a size of the caller's choice. */
 import type { Messages } from '../../locales/index.ts'
+import type { ComparedRun } from '../../model/compared-run.ts'
 import { readCluster } from '../../model/read.ts'
 import type { Run } from '../../session/session.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
@@ -20,9 +21,10 @@ export function createOffscreenGraph(
   t: Messages,
   frameMs: number,
   roundsPerSecond: number,
+  compared: ComparedRun | null,
 ): () => Promise<Scene> {
   const viewport = { size, plotArea: { x: 0, y: 0, ...size }, textScale: 1, zoom: NO_ZOOM }
-  const context = { t, compared: null, pointed: null, sideA: null, roundsPerSecond }
+  const context = { t, compared, pointed: null, sideA: null, roundsPerSecond }
   const stage = createStage()
   let elapsedMs = AT_ONCE
   return async () => {

@@ -1,11 +1,9 @@
 /** The banner shown while the views display one observer's beliefs. */
 import './observer-banner.css'
 import { capabilitiesOf } from '../../model/capabilities.ts'
+import { describeObserver } from '../../model/describe-observer.ts'
 import { useLive } from '../../model/use-run.ts'
-import { createVerdictCheck } from '../../model/verdicts.ts'
 import type { RunHandle } from '../../session/session.ts'
-import { LIVE } from '../../sim/core/members/belief.ts'
-import { isRunning } from '../../sim/trace/frame.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -21,7 +19,8 @@ interface Props {
  */
 export function ObserverBanner({ run: handle, observer }: Props) {
   const run = useLive(handle)
-  const { observer: t, views } = useMessages()
+  const messages = useMessages()
+  const { observer: t, views } = messages
   const { frame } = run
   const close = (
     <RoundButton icon="close" label={t.stop} onClick={() => run.viewState.set({ observer: null })} />
@@ -34,13 +33,6 @@ export function ObserverBanner({ run: handle, observer }: Props) {
         {close}
       </section>
     )
-  const checkVerdict = createVerdictCheck(run, frame)
-  let [wrong, undetected] = [0, 0]
-  for (let member = 0; member < frame.nodes; member++) {
-    const belief = frame.beliefs[observer * frame.nodes + member] as number
-    if (checkVerdict(observer, member, belief)) wrong++
-    if (member !== observer && belief === LIVE && !isRunning(frame, member)) undetected++
-  }
   const up = frame.up[observer] === 1
   return (
     <section className="banner" data-over-stage aria-label={t.heading(observer)}>
@@ -48,7 +40,7 @@ export function ObserverBanner({ run: handle, observer }: Props) {
         <strong>
           <Icon name="eye" /> {t.heading(observer)}
         </strong>{' '}
-        {up ? t.mistaken(wrong, undetected) : t.ended} {up && <span className="explains">{t.text}</span>}
+        {describeObserver(run, observer, messages)} {up && <span className="explains">{t.text}</span>}
       </p>
       {close}
     </section>

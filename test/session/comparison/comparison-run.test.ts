@@ -94,6 +94,16 @@ test('a comparison run with another round length shows the same time', async () 
   expect(second.run.frame.tick).toBe(100)
 })
 
+test('View as applies to both runs, as it does in their link', () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5 }))
+  const second = openBeside(run, scenarioOf({ nodes: 5, seed: 8 }))
+  for (const observer of [2, null]) {
+    run.viewState.set({ observer })
+    expect(second.run.viewState.get().observer).toBe(observer)
+  }
+  second.end()
+})
+
 test('a playing run waits for its comparison run until that is closed', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
   const second = openBeside(run, scenarioOf({ nodes: 5, seed: 8 }))

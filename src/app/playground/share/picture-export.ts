@@ -1,17 +1,25 @@
 /** Renders what the stage shows as a standalone picture, or as a frame of a video. */
 import type { Messages } from '../../../locales/index.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { comparisonManagerOf } from '../../../model/race/comparison-manager.ts'
+import { areInSync } from '../../../model/race/divergence.ts'
 import type { Run } from '../../../session/session.ts'
 import { showControls } from '../../../sim/core/input/control-characters.ts'
+import { perObject } from '../../../sim/core/per-object.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
 import { sceneSvg } from '../../../ui/draw/svg.ts'
 import { withTypeface } from '../../../ui/draw/typeface.ts'
 import { type StagePictures, shownPictures } from '../../../views/canvas/stage-pictures.tsx'
-import { FOOTER_HEIGHT, layOutPicture, type Panel, type PictureLayout } from './picture-layout.ts'
+import { layOutPicture, type Panel, type PictureLayout } from './picture-layout.ts'
+import { type PictureText, type RaceText, readPictureText, readRaceText } from './picture-text.ts'
+
+/** The last result that was read while both runs showed the same time. It is keyed by the comparison run. */
+const lastRaceOf = perObject((_: Run): { text?: RaceText | null } => ({}))
 
 /** Returns null if the stage has no picture, or has not drawn all of it yet. */
 export function layOutStage(
+  run: Run,
   pictures: StagePictures,
   state: 'painted' | 'settled',
   t: Messages,
@@ -24,7 +32,24 @@ export function layOutStage(
     panels.push({ ...picture, ...painted, run: picture.run as Run })
   }
   const [first, ...others] = panels
-  return first ? layOutPicture([first, ...others], t, first.run.viewState.get().caption) : null
+  const race = shownRace(run, state, t)
+  if (!first || race === undefined) return null
+  return layOutPicture([first, ...others], readPictureText(run, race, t), t)
+}
+
+/**
+ * Returns null without a race, and undefined while the comparison run is catching up. A video goes on meanwhile, and
+ * keeps the last result as the page does.
+ */
+function shownRace(run: Run, state: 'painted' | 'settled', t: Messages): RaceText | null | undefined {
+  const manager = comparisonManagerOf(run)
+  const { comparison, otherRun } = manager.store.get()
+  if (!comparison || !otherRun) return null
+  const last = lastRaceOf(otherRun)
+  if (areInSync(run, otherRun) && !manager.isUpdating)
+    last.text = readRaceText([run, otherRun], comparison, t)
+  else if (state === 'settled') return undefined
+  return last.text
 }
 
 export function pictureSvg({ panels, text, palette, size }: PictureLayout): string {
@@ -66,13 +91,17 @@ export function paintPicture(
 }
 
 /**
- * Paints a frame of an animation, whose canvas has room for `FOOTER_HEIGHT` below the scene. A higher footer
- * shrinks, so that the scene stays in place from frame to frame.
+ * Paints a frame of an animation, whose canvas has room for a picture of this `height`. A higher footer shrinks, so
+ * that the scenes stay in place from frame to frame.
  */
-export function paintFrame(canvas: HTMLCanvasElement, t: Messages, panel: Panel): void {
-  const layouts = [1, 0.85, 0.7].map((textScale) =>
-    layOutPicture([{ ...panel, palette: { ...panel.palette, textScale } }], t),
-  )
-  const fitting = layouts.find(({ size }) => size.height <= panel.size.height + FOOTER_HEIGHT)
+export function paintFrame(
+  canvas: HTMLCanvasElement,
+  panels: readonly [Panel, ...Panel[]],
+  text: PictureText,
+  height: number,
+  t: Messages,
+): void {
+  const layouts = [1, 0.85, 0.7].map((footerScale) => layOutPicture(panels, text, t, footerScale))
+  const fitting = layouts.find(({ size }) => size.height <= height)
   paintPicture(canvas, fitting ?? (layouts.at(-1) as PictureLayout))
 }

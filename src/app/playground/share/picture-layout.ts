@@ -1,4 +1,4 @@
-/** Lays out the stage's pictures side by side, with their headings, the round, the captions and the legend. */
+/** Lays out the stage's pictures side by side, with their headings, captions and legend, and a race's result. */
 import type { Messages } from '../../../locales/index.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
@@ -11,15 +11,18 @@ import type { Scene, Shape } from '../../../ui/draw/shape.ts'
 import { legendItems } from '../../../views/legend/items.ts'
 import { SYMBOL_SIZE } from '../../../views/legend/symbols.ts'
 import { viewByName } from '../../../views/registry.ts'
+import type { PictureText } from './picture-text.ts'
 
-const MARGIN = 12
+export const MARGIN = 12
 const LINE_HEIGHT = 22
 const LEGEND_SIZE = 13
 const CAPTION_SIZE = 14
 const HEADING_SIZE = 17
 
-/** The room for three lines below a picture. */
-export const FOOTER_HEIGHT = MARGIN / 2 + 3.5 * LINE_HEIGHT
+/** Returns the room for some lines below a picture. */
+export function footerHeight(lines: number): number {
+  return MARGIN / 2 + (lines + 0.5) * LINE_HEIGHT
+}
 
 export interface Panel extends PaintedScene {
   readonly run: Run
@@ -36,47 +39,59 @@ export interface PictureLayout {
   readonly text: Scene
 }
 
-/** `title` is the presenter's own caption, which stands above everything as it does on the stage. */
+/** `footerScale` shrinks the text below the panels, without moving them. */
 export function layOutPicture(
   panels: readonly [Panel, ...Panel[]],
+  { title, banner, race }: PictureText,
   t: Messages,
-  title: string | null = null,
+  footerScale = 1,
 ): PictureLayout {
   const { palette } = panels[0]
-  const scale = palette.textScale
   const text: Shape[] = []
+  let scale = palette.textScale
   let width = 0
   const columns = panels.map((panel) => {
     const x = width === 0 ? 0 : width + MARGIN * scale
     width = x + panel.size.width
     return { ...panel, x }
   })
-  /** Writes a paragraph, and returns where it ends. */
-  const write = (words: string, at: Point, room: number, size: number): number => {
+  /** Writes a paragraph, if there is one, and returns where it ends. */
+  const write = (words: string | null | undefined, at: Point, room: number, size: number): number => {
+    if (!words) return at.y
     const pen = createPen(text, at, scale)
-    const lines = wrapText(words, size, room / scale - 2 * MARGIN)
+    const lines = words.split('\n').flatMap((line) => wrapText(line, size, room / scale - 2 * MARGIN))
     for (const [i, line] of lines.entries())
       pen.text(line, MARGIN, MARGIN / 2 + (i + 0.5) * LINE_HEIGHT, { size })
     return at.y + (MARGIN / 2 + lines.length * LINE_HEIGHT) * scale
   }
+  let y = 0
+  const writeAcross = (words: string | null | undefined, size: number): void => {
+    y = write(words, { x: 0, y }, width, size)
+  }
+  const writeInColumns = (
+    wordsOf: (panel: Panel, index: number) => string | undefined,
+    size: number,
+  ): void => {
+    y = Math.max(...columns.map((one, i) => write(wordsOf(one, i), { x: one.x, y }, one.size.width, size)))
+  }
 
-  const headingTop = title ? write(title, { x: 0, y: 0 }, width, HEADING_SIZE) : 0
-  const top = Math.max(
-    ...columns.map(({ heading, x, size }) =>
-      heading ? write(heading, { x, y: headingTop }, size.width, HEADING_SIZE) : headingTop,
-    ),
-  )
-  const y = top + Math.max(...panels.map(({ size }) => size.height))
-  const legendTop = Math.max(
-    ...columns.map((panel) => write(captionOf(panel, t), { x: panel.x, y }, panel.size.width, CAPTION_SIZE)),
-  )
-  const legend = drawLegend(panels, t, legendTop, width, scale)
-  const comparesGraphs = panels.filter(({ view }) => view === 'graph').length > 1
-  const bottom = comparesGraphs
-    ? write(t.compare.marksHint, { x: 0, y: legend.bottom }, width, LEGEND_SIZE)
-    : legend.bottom
+  writeAcross(title, HEADING_SIZE)
+  writeAcross(race?.question, HEADING_SIZE)
+  writeAcross(banner, CAPTION_SIZE)
+  writeInColumns(({ heading }) => heading, race ? CAPTION_SIZE : HEADING_SIZE)
+  const top = y
+  y += Math.max(...panels.map(({ size }) => size.height))
+  scale *= footerScale
+  // A view that only one of the runs has is saved without standings, since it may be either run's.
+  if (columns.length === 2) writeInColumns((_, side) => race?.standings[side], HEADING_SIZE)
+  writeInColumns((panel) => captionOf(panel, t), CAPTION_SIZE)
+  writeAcross(race?.answer, HEADING_SIZE)
+  writeAcross(race && [...race.figures, ...race.notes].join('\n'), CAPTION_SIZE)
+  const legend = drawLegend(panels, t, y, width, scale)
+  y = legend.bottom
+  if (panels.filter(({ view }) => view === 'graph').length > 1) writeAcross(t.compare.marksHint, LEGEND_SIZE)
   return {
-    size: { width, height: bottom + (MARGIN / 2) * scale },
+    size: { width, height: y + (MARGIN / 2) * scale },
     palette,
     panels: columns.map((panel) => ({ ...panel, y: top })),
     text: [...text, ...legend.shapes],

@@ -3,9 +3,13 @@
 import { useId, useState } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { comparisonManagerOf } from '../../../model/race/comparison-manager.ts'
+import { describePairing } from '../../../model/race/pairing.ts'
+import { useLiveOn } from '../../../model/use-run.ts'
+import type { ExportFormat } from '../../../session/exports/export.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
 import { SHIVIZ_PARSER, shiviz } from '../../../session/exports/shiviz.ts'
-import { peek, type RunProps } from '../../../session/session.ts'
+import { peek, type Run, type RunProps } from '../../../session/session.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -47,30 +51,33 @@ export function ShareFiles({ run, isOpenAtFirst }: RunProps & { readonly isOpenA
   )
 }
 
-/** Exports the trace for other tools. */
-export function ShareTrace({ run }: RunProps) {
+/** Exports the trace for other tools. Each run of a comparison has its own buttons, under its name. */
+export function ShareTrace({ run: handle }: RunProps) {
   const t = useMessages()
   const { share } = t.recording
+  const run = useLiveOn(handle, ({ store }) => [store.get().scenario])
   const isTraced = capabilitiesOf(run).hasTrace
+  const { comparison, otherRun } = useStore(comparisonManagerOf(run).store)
+  const names = otherRun && comparison && describePairing(run, comparison, t)?.names
   const [exported, setExported] = useState('')
+  const save = async (from: Run, format: ExportFormat): Promise<void> => {
+    setExported(format.name)
+    const extension = from === run ? format.extension : `compared.${format.extension}`
+    download(runFileName(from, extension), await from.export(format), format.mime)
+  }
   return (
     <SharePart heading={share.export}>
       <p className="hint">{isTraced ? share.exportHelp : t.errors['needs-trace']({})}</p>
-      <div className="row">
-        {EXPORTS.filter(({ needsMembers }) => !(needsMembers && tableOf(run.protocol))).map((each) => (
-          <button
-            key={each.name}
-            disabled={!isTraced}
-            type="button"
-            onClick={async () => {
-              setExported(each.name)
-              download(runFileName(peek(run), each.extension), await run.export(each), each.mime)
-            }}
-          >
-            {lookUpLabel(t.exports, each.name)}
-          </button>
-        ))}
-      </div>
+      {(otherRun ? [run, otherRun] : [run]).map((one, side) => (
+        <fieldset key={one === run ? 'here' : 'there'} className="row" disabled={!isTraced}>
+          {names && <legend>{names[side]}</legend>}
+          {EXPORTS.filter(({ needsMembers }) => !(needsMembers && tableOf(one.protocol))).map((each) => (
+            <button key={each.name} type="button" onClick={() => void save(one, each)}>
+              {lookUpLabel(t.exports, each.name)}
+            </button>
+          ))}
+        </fieldset>
+      ))}
       <div role="status">
         {exported === shiviz.name && (
           <>
@@ -96,7 +103,7 @@ export function SharePicture({ run }: RunProps) {
   const views = new Set(shownPictures(useStore(page.pictures)).map(({ view }) => t.views.names[view] ?? view))
   const hint = views.size === 0 ? share.noPicture : share.pictureHelp([...views])
   const save = (format: 'svg' | 'png'): void => {
-    const layout = layOutStage(page.pictures.get(), 'settled', t)
+    const layout = layOutStage(peek(run), page.pictures.get(), 'settled', t)
     setTooEarly(layout === null)
     if (!layout) return
     const name = runFileName(peek(run), format)

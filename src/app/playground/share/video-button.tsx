@@ -1,7 +1,7 @@
 /** Records the current view as a video. */
 import { useEffect, useRef, useState } from 'react'
 import { seekableVideo } from '../../../session/exports/animation/encoder.ts'
-import { peek, type RunProps } from '../../../session/session.ts'
+import { peek, type RunHandle, type RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
@@ -19,7 +19,7 @@ interface Props extends RunProps {
 export function VideoButton({ run, onRecording }: Props) {
   const page = usePage()
   const { share } = useMessages().recording
-  const { recording, toggle } = useVideo((video) => {
+  const { recording, toggle } = useVideo(run, (video) => {
     download(runFileName(peek(run), video.type.includes('mp4') ? 'mp4' : 'webm'), [video], video.type)
   })
   useEffect(() => onRecording(recording), [recording, onRecording])
@@ -48,7 +48,10 @@ function videoType(): string | null {
 }
 
 /** Records the stage, also across a change of view. `saved` receives the video when recording stops. */
-function useVideo(saved: (video: Blob) => void): { readonly recording: boolean; toggle(): void } {
+function useVideo(
+  run: RunHandle,
+  saved: (video: Blob) => void,
+): { readonly recording: boolean; toggle(): void } {
   const page = usePage()
   const t = useMessages()
   const recorder = useRef<MediaRecorder | null>(null)
@@ -61,13 +64,13 @@ function useVideo(saved: (video: Blob) => void): { readonly recording: boolean; 
         recorder.current.stop()
         return
       }
-      const picture = layOutStage(page.pictures.get(), 'painted', t)
+      const picture = layOutStage(peek(run), page.pictures.get(), 'painted', t)
       const mimeType = videoType()
       if (picture === null || mimeType === null) return
       const parts: Blob[] = []
       const canvas = pictureCanvas(picture, pixelRatio())
       const frames = setInterval(() => {
-        const frame = layOutStage(page.pictures.get(), 'painted', t)
+        const frame = layOutStage(peek(run), page.pictures.get(), 'painted', t)
         if (frame) paintPicture(canvas, frame)
       }, 1000 / FRAMES_PER_SECOND)
       const current = new MediaRecorder(canvas.captureStream(FRAMES_PER_SECOND), { mimeType })
