@@ -2,21 +2,29 @@
 
 import { spreadsheetCsv } from '../../experiments/csv.ts'
 import { asCsv, asJson, editionOf, sweepRows } from '../../experiments/sweep/table.ts'
+import { measureIn } from '../../locales/measure.ts'
+import { compact } from '../../model/figures/figure.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import { wrapText } from '../../ui/draw/pen.ts'
 import { withTypeface } from '../../ui/draw/typeface.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { usePage } from '../page.ts'
 import { download } from '../playground/share/download.ts'
 import { SharePart } from '../playground/share/share-link.tsx'
-import type { MeasurementProgress } from './measurement.ts'
+import { type MeasurementProgress, runsOf } from './measurement.ts'
+import { suitedResults } from './suited-results.ts'
 
 /** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
 export function ResultDownloads({ progress }: { readonly progress: MeasurementProgress }) {
-  const { share, downloads } = useMessages().recording
-  const { plan, found, text, state } = progress
+  const t = useMessages()
+  const { share, downloads } = t.recording
+  const { plan, text, state, done } = progress
+  const { run } = usePage()
+  const found = suitedResults(progress, run.registry)
   const savePicture = (): void => {
     const results = document.querySelector('.measure-results')
-    const picture = results && chartToSvg(results, text)
+    const status = state === 'done' ? null : measureIn(t).done(done, runsOf(plan))
+    const picture = results && chartToSvg(results, text, status)
     if (picture) download('measured.svg', [picture], 'image/svg+xml')
   }
   return (
@@ -43,7 +51,7 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
         >
           {downloads.results}
         </button>
-        <button type="button" onClick={savePicture}>
+        <button type="button" disabled={found.length === 0} onClick={savePicture}>
           {downloads.picture}
         </button>
         <button type="button" onClick={() => download('plan.json', [text], 'application/json')}>
@@ -73,13 +81,14 @@ const STYLE_PROPERTIES = [
   'text-anchor',
 ]
 
-/** Serialises the results' chart as an SVG document; null if there is no chart. */
-function chartToSvg(results: Element, plan: string): string | null {
+/** Serialises the results' chart as an SVG document; null if there is no chart. `status` says that runs are missing. */
+function chartToSvg(results: Element, plan: string, status: string | null): string | null {
   const chart = results.querySelector<SVGSVGElement>('svg.chart')
   if (chart === null) return null
   const style = getComputedStyle(results)
   const width = chart.width.baseVal.value
-  const note = results.querySelector('.note')?.textContent ?? ''
+  // A race's bars above the chart have headings and a note of their own.
+  const note = compact([results.querySelector(':scope > .note')?.textContent, status]).join(' · ')
   const conditions = wrapText(note, 13, width - 24)
   const top = HEADING_PX + conditions.length * LINE_PX
   const below = top + chart.height.baseVal.value
@@ -90,7 +99,7 @@ function chartToSvg(results: Element, plan: string): string | null {
     'font-family': style.fontFamily,
     fill: style.getPropertyValue('--ink').trim(),
   })
-  const heading = results.querySelector('h3')?.textContent ?? ''
+  const heading = results.querySelector(':scope > h3')?.textContent ?? ''
   picture.append(
     element('title', {}, heading),
     element('desc', {}, note),

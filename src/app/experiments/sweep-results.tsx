@@ -31,6 +31,7 @@ import {
   wrongEntriesWhereAccused,
 } from './result-summary.ts'
 import { shownOutcomes } from './shown-outcomes.ts'
+import { suitedResults } from './suited-results.ts'
 import { SweepChart, showsDistributions } from './sweep-chart.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
 import { type TrialDot, trialDotsOf, worstOf } from './trial-dots.ts'
@@ -47,7 +48,7 @@ interface Props extends ResultsProps {
 /** More dots than this overlap and are slow to draw. */
 const MAX_DOTS = 3000
 
-/** Shows the results so far. Those of a protocol to which the measure does not apply would mislead, and are left out. */
+/** Shows the results so far. */
 export function SweepResults(props: Props) {
   const t = useMessages()
   const { progress, registry } = props
@@ -57,8 +58,8 @@ export function SweepResults(props: Props) {
     [plan, registry],
   )
   const found = useMemo(
-    () => progress.found.filter(({ cell }) => protocols[cell] && plan.measure.appliesTo(protocols[cell])),
-    [progress.found, plan, protocols],
+    () => suitedResults({ plan, found: progress.found }, registry),
+    [progress.found, plan, registry],
   )
   const unsuited = describeUnsuited(plan.measure, protocols, t)
   return (
