@@ -17,6 +17,7 @@ import { Toasts } from './notices/toast.tsx'
 import { usePage } from './page.ts'
 import { FaultDialog } from './playground/faults/fault-dialog.tsx'
 import { LogsForm } from './playground/logs/logs-dialog.tsx'
+import { TimeQuestionDialog } from './playground/logs/time-question.tsx'
 import { useLabRoute } from './playground/script/open-lab.ts'
 import { SettingsForm } from './playground/settings/settings-form.tsx'
 import { SharePanel } from './playground/share/share-panel.tsx'
@@ -78,6 +79,7 @@ export function Overlays({ run }: SessionProps) {
         <LogsForm run={run} />
       </Dialog>
       {simulation && <FaultDialog run={simulation} />}
+      <TimeQuestionDialog />
       <BlockedDownload />
     </>
   )

@@ -267,7 +267,7 @@ const PLAN = object<typeof PLAN_KEYS>(
 )
 
 const TICK = integer(0, FURTHEST_TICK)
-const NUMBER = integer(0, MAX_NUMBER)
+const NUMBER = numeric('number', 0, MAX_NUMBER)
 const TEXTS = { ...list(FILLED_TEXT, 2, MAX_CHOICES), uniqueItems: true }
 const INDEX = {
   anyOf: [{ type: 'integer', minimum: 0, maximum: MAX_CHOICES - 1 }, FILLED_TEXT],

@@ -86,7 +86,11 @@ test('a pasted Consul block leads to a copied recommendation and a comparison', 
 
   const stored = await page.evaluate(() => {
     dispatchEvent(new Event('pagehide'))
-    return JSON.stringify([{ ...sessionStorage }, { ...localStorage }, history.state])
+    // Only the form's own copy, which goes with the tab, may hold the text.
+    const others = Object.entries(sessionStorage).filter(
+      ([key]) => !key.startsWith('gossip-playground-typed-'),
+    )
+    return JSON.stringify([others, { ...localStorage }, history.state])
   })
   for (const published of [stored, JSON.stringify(readLink(page.url()))]) {
     expect(published).toContain('suspicionMult')

@@ -13,7 +13,6 @@ import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/overlays/notice.tsx'
 import { debugCrash, useScriptCrash } from '../../views/code/use-script-crash.ts'
 import { usePage } from '../page.ts'
-import { TimeQuestionDialog } from '../playground/logs/time-question.tsx'
 import './notices.css'
 
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
@@ -40,7 +39,6 @@ export function Notices({ run }: SessionProps) {
         {crash && <Notice text={t.acting.crashNotice(crash.nodes, crash.message)} cause={crash} />}
         {error && !isStorm && <ErrorNotice error={error} dismiss={() => run.dismiss()} />}
       </div>
-      <TimeQuestionDialog />
     </>
   )
 }

@@ -1,7 +1,14 @@
 /** Fills in the advisor's form from the text of a configuration. */
 import { DEFAULT_QUESTION } from '../../../experiments/advisor/plan.ts'
 import { readConfigInWorker } from '../../../interop/config/page/read-in-worker.ts'
-import { type Config, NO_CONFIG, needsNaming, readConfig, settingsOf } from '../../../interop/config/read.ts'
+import {
+  type Config,
+  NO_CONFIG,
+  needsNaming,
+  readConfig,
+  readingOf,
+  settingsOf,
+} from '../../../interop/config/read.ts'
 import type { Store } from '../../../session/store.ts'
 import type { FormState } from '../form-state.ts'
 
@@ -35,8 +42,7 @@ export function pasteConfig(
 
 function applyConfig(forms: Store<FormState>, text: string, config: Config, chosenId?: string): void {
   const question = forms.get().question ?? DEFAULT_QUESTION
-  const { system } =
-    config.systems.find((one) => one.system === question.system) ?? config.systems[0] ?? question
+  const { system } = readingOf(config, question.system) ? question : (config.systems[0] ?? question)
   const identifiesSystem = config.systems.length > 0 && !needsNaming(config)
   forms.set({
     pasted: { text, config, chosenId: identifiesSystem ? undefined : chosenId },

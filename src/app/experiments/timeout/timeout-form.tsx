@@ -11,7 +11,14 @@ import {
 import { defaultSettings, SYSTEMS, type System } from '../../../experiments/advisor/systems.ts'
 import { planText, readPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
-import { type Config, NO_CONFIG, needsNaming, productName, settingsOf } from '../../../interop/config/read.ts'
+import {
+  type Config,
+  NO_CONFIG,
+  needsNaming,
+  productName,
+  readingOf,
+  settingsOf,
+} from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
 import { measureIn } from '../../../locales/measure.ts'
 import { withTimeoutText } from '../../../locales/timeout.ts'
@@ -166,8 +173,9 @@ interface CurrentSettingsProps {
 function CurrentSettings({ question: { system, settings }, config, registry }: CurrentSettingsProps) {
   const { timeout, format } = withTimeoutText(useMessages())
   const defaults = defaultSettings(system, registry)
-  const found = config.systems.find((one) => one.system === system)?.found
-  const others = config.systems.filter((one) => one.system !== system).map((one) => one.system.name)
+  const reading = readingOf(config, system)
+  const found = reading?.found
+  const others = config.systems.filter((one) => one !== reading).map((one) => one.system.name)
   const sourceOf = (param: string): string => {
     const one = found?.find(({ setting }) => setting.param === param)
     if (one) return one.exact === null ? timeout.fromLine(one.line) : timeout.roundedFrom(one.line, one.exact)
