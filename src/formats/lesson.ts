@@ -108,6 +108,7 @@ export const DISPLAY_KEYS = [
   'story',
   'chart',
   'topic',
+  'explained',
 ] as const satisfies readonly (keyof ViewState)[]
 export const EVENT_KEYS = ['news', 'node'] as const
 export const FORM_KEYS = {

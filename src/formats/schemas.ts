@@ -292,6 +292,7 @@ const DISPLAY = object<['speed', ...typeof DISPLAY_KEYS]>({
   focus: NODE,
   observer: NODE,
   pair: AS_SAVED,
+  explained: AS_SAVED,
   followed: AS_SAVED,
   topic: { enum: ['member', 'network'], description: 'What the caption and the figures are about.' },
   muted: { type: 'array', items: { type: 'string' } },
