@@ -9,6 +9,7 @@ import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
 import type { Row } from './grade-report.ts'
 import { checkOwnFile } from './own-file.ts'
+import { expandPatterns, isFolder, isWithin } from './paths.ts'
 
 /** Even with four bytes a character, a name stays within the 255 bytes that file systems allow. */
 const MAX_NAME_LENGTH = 55
@@ -18,6 +19,15 @@ const FAILURE_NAME = new RegExp(
   String.raw`^\d+-[\p{L}\p{M}\p{N}-]*\.(${['symptom', ...LAB_TESTS].join('|')})\.json$`,
   'iu',
 )
+
+/** The saved runs hold the students' scripts, so a later run would take them for a hand-in. */
+export function checkFailureFolder(folder: string, args: readonly string[]): void {
+  const graded = expandPatterns(args).find((path) => isFolder(path) && isWithin(folder, path))
+  if (graded !== undefined)
+    throw new CliError(
+      `The runs saved in ${folder} would be graded as a student's work. Give --failures a folder outside ${graded}.`,
+    )
+}
 
 /** Which names are needed is known only after grading, so this refuses any other file with such a name. */
 export function prepareFailureFolder(folder: string): void {

@@ -45,11 +45,11 @@ export interface StudentRow extends Row {
   readonly hasGenericName: boolean
   /** Whether the row leaves the exit code alone, because it may be nobody's. */
   readonly isExtra: boolean
-  /** The limit of the machine that left the script without a mark, if any. */
+  /** What left the script without a mark, if anything. */
   readonly limit: Limit | null
 }
 
-export type Limit = 'time limit' | 'out of memory' | 'process lost' | Obstacle
+export type Limit = 'time limit' | 'out of memory' | 'process lost' | 'unchanged template' | Obstacle
 
 /** The row of a file on which no test ran. */
 export function untestedRow(file: string, reason: string): Row {
@@ -147,6 +147,8 @@ function remedyFor(limit: Limit, timeout: number): string {
   if (limit === 'unclear online text') return 'Save the code as a .js file of the same name, and grade again.'
   if (limit === 'no readable script')
     return 'Mark that work yourself, or save the script in it as a .js file beside it, and grade again.'
+  if (limit === 'unchanged template')
+    return "A template is not the student's work, and may be the wrong file. Ask for their script, or enter 0 yourself."
   if (limit === 'unopened archive') return 'Replace each archive with the files in it, and grade again.'
   return 'To give each script more memory, lower --jobs.'
 }

@@ -36,6 +36,15 @@ export function pathKey(path: string): string {
   return process.platform === 'win32' ? resolve(path).toLowerCase() : resolve(path)
 }
 
+/** Whether a path is `place` itself, or lies below it. */
+export function isWithin(path: string, place: string): boolean {
+  return prefixOf(path).startsWith(prefixOf(place))
+}
+
+export function prefixOf(path: string): string {
+  return join(pathKey(path), sep)
+}
+
 /** Keeps the first spelling of each path. */
 export function distinctPaths(paths: readonly string[]): string[] {
   const byKey = new Map<string, string>()

@@ -60,10 +60,18 @@ export function marksOf(files: readonly GradedFile[]): Mark[] {
     const row = rows[files.indexOf(fileThatCounts(own))] as StudentRow
     const mark = { student, row, fileCount: own.length }
     const unread = unreadFilesOf(student).find(({ obstacle }) => obstacle && !settlesMark(row, obstacle))
-    if (!unread?.obstacle || row.limit) return mark
+    if (row.limit) return mark
+    if (!unread?.obstacle) return { ...mark, row: withoutUnearnedMark(row) }
     const ungraded = untestedRow(unread.path, `Not graded. ${unread.problem}`)
     return { ...mark, row: { ...row, ...ungraded, identicalTo: [], limit: unread.obstacle } }
   })
+}
+
+/** The lab's example passes most of the tests, but the student did not write it. */
+function withoutUnearnedMark(row: StudentRow): StudentRow {
+  if (row.unchanged === null || passedCount(row) === 0) return row
+  const reason = "Not graded. The script is one of the lab's templates, and has none of the student's work."
+  return { ...row, passed: false, reason, limit: 'unchanged template' }
 }
 
 function unreadFilesOf({ unread, otherWork }: Student): readonly Submission[] {

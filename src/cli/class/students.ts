@@ -5,7 +5,7 @@ import { hasScriptName } from '../../formats/script-file.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Context } from '../context.ts'
 import { readBytes } from '../input.ts'
-import { distinctPaths, expandPatterns, pathKey } from '../paths.ts'
+import { distinctPaths, expandPatterns, isWithin, pathKey, prefixOf } from '../paths.ts'
 import { holdsScript, type Submission, submissionOf } from '../submission.ts'
 import { withoutNeedlessExtras } from './extras.ts'
 import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
@@ -142,14 +142,6 @@ async function filesOf(
 
 function fileOf(submission: FoundSubmission, { position, owner }: OrderedItem): StudentFile {
   return { ...submission, position, isLate: owner?.isLate ?? false }
-}
-
-function isWithin(path: string, place: string): boolean {
-  return prefixOf(path).startsWith(prefixOf(place))
-}
-
-function prefixOf(path: string): string {
-  return join(pathKey(path), sep)
 }
 
 /** A file that the command line names always gets a row. It may be standard input or a pipe. */

@@ -9,7 +9,7 @@ import { showControls } from '../../sim/core/input/control-characters.ts'
 import { fileRows, gradebookCsv, marksOf, unusedSpares } from '../class/gradebook.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE, ReportedFailure } from '../errors.ts'
-import { prepareFailureFolder, saveFailures } from '../failure-files.ts'
+import { checkFailureFolder, prepareFailureFolder, saveFailures } from '../failure-files.ts'
 import { type GradingOptions, gradeFiles } from '../grade-files.ts'
 import { GENERIC_NAME_NOTE, type StudentRow, summaryOf, tableOf } from '../grade-report.ts'
 import { countOption, parseDecimal, seedOption } from '../options.ts'
@@ -86,6 +86,7 @@ export function gradeCommand(context: Context): Command {
 }
 
 async function grade(paths: readonly string[], options: Options, context: Context): Promise<void> {
+  if (options.failures !== undefined) checkFailureFolder(options.failures, paths)
   const matchSheet = await openSheet(paths, options, context)
   const isGradebook = options.csv === true || matchSheet !== null
   const { findStudents } = await import('../class/students.ts')
