@@ -4,11 +4,11 @@ const MASK = '***'
 
 /** The end of a name whose value is secret. `token` is singular, because Cassandra's and Loki's `tokens` are ring positions. */
 const SECRET_NAME = [
-  'pass(?:word|wd|phrase|code)s?|(?<![a-z])pass(?!: \\d+\\b)|(?:require|store|key|db)pass|pwd(?!=/)|(?<![a-z])pw',
+  'pass(?:word|wd|phrase|code)s?|(?<![a-z])pass(?!: \\d+\\b)|(?:require|store|key|db|admin|root|user)pass|passkey|pwd(?!=/)|(?<![a-z])(?:root|bind)?pw',
   '(?:password|secret|token)(?:\\d+|_(?!file|path|dir|name|ttl|type|count|length|url|expir|accessor|range|metadata)\\w{1,32})',
   'secrets?(?:[_-]?(?:id|string|value))?|credentials?|creds',
-  'token|jwt|(?<![a-z])auth(?!:)|masterauth|signature|session[_-]?id',
-  'encrypt|(?:api|access|account|app|auth|client|encrypt(?:ion)?|gossip|licen[cs]e|master|private|secret|shared|signing|ssh|tls|unseal)[_. -]?keys?(?:[_-]?(?:id|data|base))?',
+  'token|jwt|(?<![a-z])auth(?!:)|(?:master|basic)auth|(?<![a-z])psk|initial_management|signature|session[_-]?id',
+  'encrypt|(?:api|access|account|app|auth|client|encrypt(?:ion)?|gossip|hmac|licen[cs]e|master|private|routing|secret|service|shared|signing|ssh|tls|unseal)[_. -]?keys?(?:[_-]?(?:id|data|base))?',
 ].join('|')
 
 /** A quote, which is escaped once for each JSON or logfmt string that the line is nested in. */
@@ -29,6 +29,8 @@ const PATTERNS = [
   String.raw`(?<before>-----BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----)[^"]+?(?=-----END|\\*"|$)`,
   // A password may itself contain an @ or a slash. Akka's addresses have a user but no password.
   String.raw`(?<before>:(?:\\?/){2}[^\s:/@"]{0,128}:)(?!\d{1,5}(?:[/,;)\]]|$))[^\s"]{1,256}(?=@[\w\[])`,
+  // The user may be an email address, which is not followed by a port.
+  String.raw`(?<before>://[\w.+-]{1,64}@[\w.-]{1,128}:)(?!\d{1,5}\b(?!@))[^\s"]{1,256}(?=@[\w\[])`,
   // The same without a scheme, as Go's MySQL driver and Oracle's write it.
   String.raw`(?<before>\w:)[^\s:"]{1,256}(?=@(?:tcp|unix)\()`,
   String.raw`(?<before>:(?:thin|oci):\w{1,64}/)[^\s"]{1,256}(?=@)`,
@@ -38,7 +40,9 @@ const PATTERNS = [
   String.raw`(?<before>authorization${ASSIGN}\[?(?:(?:basic|bearer|token|apikey|negotiate|ntlm) )?)${NO_SECRET}(?!${QUOTE}|\[)(?:(?:digest|aws4\S+) .*|${BARE})`,
   String.raw`(?<before>cookie${ASSIGN})[\w.-]+=[^\s"';]*(?:; ?[\w.-]+=[^\s"';]*)*`,
   // Without a sign between them, only a letter with a digit tells a value from the next word.
-  String.raw`(?<before>\b(?:password|passphrase|token|api[_ -]?key) (?:is )?)${RANDOM}[\w+/=!@#$%^*-]{6,}`,
+  String.raw`(?<before>(?<![a-z])(?:passw(?:or)?d|passphrase|token|(?:api|access|secret)[_ -]?key|client_secret|bindpw)\s(?:is )?)${RANDOM}[\w+/=!@#$%^*-]{6,}`,
+  // Consul's block of ACL tokens, whose keys are only roles.
+  String.raw`(?<before>\btokens(?:${QUOTE})?\s*[=:]?\s*\{)(?=\s*(?:${QUOTE})?[a-z])[^}]+`,
   // A plain `key` is usually a cache's or a KV store's.
   String.raw`(?<before>(?<![\w-])key${ASSIGN}(?=(?:${QUOTE})?${RANDOM}[a-z\d+/]{20}))(?![\w-]+/[a-z]+/)${VALUE}`,
   // The same inside a URL's query.
@@ -82,7 +86,7 @@ const TOKENS = new RegExp(
 
 /** A fast test that most membership lines fail. Every match of `RULES` contains one of these. */
 const HINT =
-  /pass|pw|%40|secret|cred|token|jwt|auth|sig|session|encrypt|key|cookie|bearer|basic|identified|:(?!\/\/)\S{1,256}@|http|hooks|telegram|curl|-cli|cqlsh|login|nodetool|mysql|mariadb/i
+  /pass|pw|psk|initial_man|%40|secret|cred|token|jwt|auth|sig|session|encrypt|key|cookie|bearer|basic|identified|:(?!\/\/)\S{1,256}@|http|hooks|telegram|curl|-cli|cqlsh|login|nodetool|mysql|mariadb/i
 
 export function maskCredentials(line: string): string {
   const text = line.replace(TOKENS, MASK)
