@@ -53,8 +53,8 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ],
   ['mimir:\n  structuredConfig:\n    memberlist: { gossip_nodes: 5 }', 'loki gossip_nodes=5@3'],
   [
-    'loki:\n  config: |\n    {{- if .Values.a }}\n    memberlist:\n      join_members:\n        - {{ include "x" . }}-gossip\n      retransmit_factor: 2\n    {{- end }}',
-    'loki retransmit_factor=2@7',
+    'loki:\n  config: |\n    {{- if .Values.a }}\n    target: all\n    {{- end }}\n    memberlist:\n      join_members:\n        - {{ include "x" . }}-gossip\n      retransmit_factor: 2',
+    'loki retransmit_factor=2@9',
   ],
   [
     'base: &b\n  gossip_nodes: 6\n---\nx: &c\n  gossip_nodes: 4\nmemberlist:\n  <<: *c',
@@ -91,12 +91,12 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['Dear colleague,', 'unknown-system'],
   // Templates and variables.
   [
-    'datacenter = "{{ consul_dc }}"\n{% if x %}\ngossip_lan {\n  probe_interval = "{{ consul_probe | default(\'2s\') }}"\n  suspicion_mult = 6\n}\n{% endif %}',
+    'datacenter = "{{ consul_dc }}"\n{% if x %}ui = true{% endif %}\ngossip_lan {\n  probe_interval = "{{ consul_probe | default(\'2s\') }}"\n  suspicion_mult = 6\n}',
     'consul probe_interval=2000@4 suspicion_mult=6@5; (default@4)',
   ],
   [
-    '{\n "bind_addr": "{{ GetPrivateIP }}",\n "server": {{ is_server | lower }},\n{% if a %}\n "gossip_lan": {"suspicion_mult": 6},\n{% endif %}\n "ui": true\n}',
-    'consul suspicion_mult=6@5',
+    '{\n "bind_addr": "{{ GetPrivateIP }}",\n "server": {{ is_server | lower }},\n{% if a %}\n "ui": true,\n{% endif %}\n "gossip_lan": {"suspicion_mult": 6}\n}',
+    'consul suspicion_mult=6@7',
   ],
   [
     'bind_addr = "{{ GetPrivateInterfaces | include \\"network\\" \\"10.0.0.0/8\\" | attr \\"address\\" }}"\nretry_join = ["provider=aws tag_key=consul tag_value=x"]\ngossip_lan {\n suspicion_mult = 6\n}',
@@ -122,7 +122,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['{{/*\nThe ring\n*/}}\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@5'],
   [
     'cluster_name: <%= @name %>\n<% if @aws -%>\nphi_convict_threshold: 12\n<% end -%>',
-    'cassandra phi_convict_threshold=12@3',
+    'cassandra phi_convict_threshold=12@3; conditional@3',
   ],
   [
     'args:\n- --cluster.probe-interval=$(PROBE)\n- --cluster.probe-timeout=${T:-1s}',

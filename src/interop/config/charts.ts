@@ -1,6 +1,8 @@
 /** What Helm charts and Kubernetes operators do with the values that they are given. */
 import type { System } from '../../experiments/advisor/systems.ts'
 import type { Entry } from './entries.ts'
+import type { Written } from './precedence.ts'
+import type { ConfigError } from './problems.ts'
 
 const GRAFANA_VALUE =
   /^((?:[\w-]+\.)*?)(loki|mimir)\.(?:(?:extraMemberlist|memberlist|structured|schema|common)Config|auth_enabled|limits_config|storage)(?:\.|$)/
@@ -36,6 +38,16 @@ export function ignoredByChart(entries: readonly Entry[], original: string): Rea
   if (chart.hasReplacement) blocks.push(`${chart.block}.extraMemberlistConfig.`)
   const own = entries.filter(({ document, within }) => document === chart.document && within === chart.within)
   return new Set(own.filter(({ path }) => blocks.some((block) => path.startsWith(block))))
+}
+
+/** Loki and Mimir are one system to the advisor, but an umbrella chart runs them as two clusters. */
+export function findTwoCharts(written: readonly Written[]): readonly ConfigError[] {
+  const lineIn = (chart: string, { entries }: Written): number | undefined =>
+    entries.find(({ path, within }) => (within ?? path).split('.').includes(chart))?.line
+  const [loki = [], mimir = []] = ['loki', 'mimir'].map((chart) => written.map((one) => lineIn(chart, one)))
+  const [line, otherLine] = [loki.find(Boolean), mimir.find(Boolean)].sort((a = 0, b = 0) => a - b)
+  const hasSameKeys = loki.every((one, index) => Boolean(one) === Boolean(mimir[index]))
+  return line && otherLine && !hasSameKeys ? [{ code: 'two-clusters', line, otherLine }] : []
 }
 
 /** Returns the path at which a chart or an operator takes the system's settings, if the entries are for one. */

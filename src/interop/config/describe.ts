@@ -33,6 +33,7 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
       return errors.misspelt(error.line, error.name, error.setting.key)
     case 'placeholder':
     case 'unread':
+    case 'conditional':
       return errors[error.code](error.line, error.setting.key)
     default: {
       const { code, line, system, setting } = error

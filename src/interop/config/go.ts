@@ -1,6 +1,7 @@
 /** Reads the settings of memberlist or Serf from Go. Only constant expressions have a value. */
 import { type Setting, SYSTEMS, type System } from '../../experiments/advisor/systems.ts'
 import { blank, lineAt, PLACEHOLDER } from './clean.ts'
+import { findConditional, goBranches } from './conditions.ts'
 import type { Written } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
 
@@ -22,6 +23,8 @@ interface GoConfig {
   readonly isChosen: boolean
   readonly written: readonly Written[]
   readonly errors: readonly ConfigError[]
+  /** To report unless a value has an error of its own. */
+  readonly conditional?: readonly ConfigError[]
 }
 
 /** Returns null if the text is not Go that configures memberlist. */
@@ -56,7 +59,9 @@ export function readGo(text: string, chosenId?: string): GoConfig | null {
   const isLiteral = !first && /\bmemberlist\.Config\{/.test(code)
   if (!system || isLiteral)
     return { system: undefined, isChosen: false, written: [], errors: [{ code: 'no-profile' }] }
-  return { system, isChosen: named === undefined, written, errors }
+  const createdAt = first?.index ?? code.indexOf('serf.DefaultConfig(')
+  const conditional = findConditional(written, code, goBranches(code, createdAt))
+  return { system, isChosen: named === undefined, written, errors, conditional }
 }
 
 /** Finds assignments and the fields of literals. Any other change, such as `*=` or one through a pointer, has no value. */

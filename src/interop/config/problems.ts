@@ -21,7 +21,7 @@ export type ConfigError =
       readonly line: number
     }
   | { readonly code: 'two-clusters'; readonly line: number; readonly otherLine: number }
-  | AtSetting<'bad-value' | 'out-of-range' | 'placeholder' | 'unread'>
+  | AtSetting<'bad-value' | 'out-of-range' | 'placeholder' | 'unread' | 'conditional'>
   | (AtSetting<'conflict'> & { readonly otherLine: number })
   | (AtSetting<'misspelt'> & { readonly name: string })
 

@@ -50,18 +50,22 @@ const TEMPO = new RegExp(
     /^(tempo|metricsGenerator):|\bgrafana\/(tempo|enterprise-traces)\b|\btempo\.ya?ml\b/,
     /\btempo[\w-]{0,40}-(gossip|memberlist)|\bjoin_members:[\s["'-]{1,40}(dns\w*\+)?tempo/,
     /\b(metrics_generator|block_retention|trace_idle_period|stream_over_http_enabled)"?:/,
-    /\b(storage"?:[\s{"]{1,40}trace|distributor"?:[\s{"]{1,40}receivers)"?:/,
   ]
     .map(({ source }) => source)
     .join('|'),
   'm',
 )
+const TEMPO_BLOCK = /(^|\.)(storage\.trace|distributor\.receivers|compactor\.compaction)(\.|$)/
 const TEMPO_HEADING = /^(#|\$ (sudo )?cat|==>) *\S{0,200}tempo\.ya?ml\b/m
 const LOKI_OR_MIMIR = /^(loki|mimir):|\bgrafana\/(loki|mimir)\b|\b(schema_config|blocks_storage)"?:/m
 
 /** Tempo has the settings of Loki and Mimir, with other defaults. */
-export function grafanaProductsIn(input: string, code: string) {
-  return { hasTempo: TEMPO.test(code) || TEMPO_HEADING.test(input), hasLoki: LOKI_OR_MIMIR.test(code) }
+export function grafanaProductsIn(input: string, code: string, entries: readonly Entry[]) {
+  const hasBlock = entries.some(({ path }) => TEMPO_BLOCK.test(path))
+  return {
+    hasTempo: hasBlock || TEMPO.test(code) || TEMPO_HEADING.test(input),
+    hasLoki: LOKI_OR_MIMIR.test(code),
+  }
 }
 
 /** Returns the id of the system that an entry's place names, as in the values of an umbrella chart. */

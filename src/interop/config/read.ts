@@ -4,8 +4,9 @@
  */
 import { type Settings, SYSTEMS, type System } from '../../experiments/advisor/systems.ts'
 import { groupBy } from '../../sim/core/lists.ts'
-import { ignoredByChart } from './charts.ts'
+import { findTwoCharts, ignoredByChart } from './charts.ts'
 import { tidy, withoutComments, withoutTemplates } from './clean.ts'
+import { findConditional, templateBranches } from './conditions.ts'
 import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
 import { readGo } from './go.ts'
@@ -87,7 +88,7 @@ export function readConfig(input: string, chosenId?: string): Config {
   const wrapper = wrapperIn(entries)
   const problems: Problems = { errors: [], warnings: [] }
   const { errors, warnings } = problems
-  const grafana = grafanaProductsIn(input, code)
+  const grafana = grafanaProductsIn(input, code, all)
   const written = findWritten(entries, code, chosenId).flatMap((one) => withTempo(one, grafana, errors))
   if (written.length === 0) {
     if (isLog(input)) return fail({ code: 'log' })
@@ -146,6 +147,8 @@ export function readConfig(input: string, chosenId?: string): Config {
     ...findInclude(detected, written, lines),
     ...findOperator(lines),
   )
+  if (errors.length === 0)
+    errors.push(...findTwoCharts(written), ...findConditional(written, original, templateBranches(original)))
   return {
     systems,
     errors,
@@ -163,11 +166,12 @@ const namesBlock = (code: string): boolean => /gossip_?[lw]an|akka|pekko/i.test(
 function configInGo(text: string, chosenId?: string): Config | null {
   const go = readGo(text, chosenId)
   if (go === null) return null
-  const { system, written, isChosen } = go
+  const { system, written, isChosen, conditional = [] } = go
   if (!system) return fail(...go.errors)
   const problems: Problems = { errors: [...go.errors], warnings: [] }
   // Which of two assignments runs last depends on the program.
   const found = written.flatMap((one) => readValue(one, one.entries, problems))
+  if (problems.errors.length === 0) problems.errors.push(...conditional)
   return { ...NO_CONFIG, ...problems, systems: [{ system, found, forms: {} }], isChosen }
 }
 

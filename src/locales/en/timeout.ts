@@ -117,6 +117,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `Lines ${line} and ${other} start from different configurations, and the text does not say which is used. Keep only that one.`,
       unread: (line: number, key: string): string =>
         `Line ${line}: ${key} could not be read here. Write it with its value as the system’s own file has it, or delete the line if it is about something else.`,
+      conditional: (line: number, key: string): string =>
+        `Line ${line}: ${key} is set only if a condition holds. Remove the condition if it holds, and the setting if it does not.`,
       misspelt: (line: number, name: string, key: string): string =>
         `Line ${line}: ${name} was not read. Did you mean ${key}? Correct the name, or delete the line.`,
       placeholder: (line: number, key: string): string =>

@@ -85,6 +85,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `第 ${line} 行和第 ${other} 行分属不同的配置，而文本没有表明使用哪一个。请只保留实际使用的配置。`,
       unread: (line, key) =>
         `第 ${line} 行：无法读取此处的 ${key}。请按该系统配置文件的写法写出它的值；如果此行与 Gossip 无关，请删除。`,
+      conditional: (line, key) =>
+        `第 ${line} 行：只有条件成立时才会设置 ${key}。如果条件成立，请去掉该条件；否则请删除此设置。`,
       misspelt: (line, name, key) =>
         `第 ${line} 行：未读取 ${name}。是否应为 ${key}？请更正名称，或删除此行。`,
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,

@@ -101,6 +101,35 @@ test.each([
   ['auth_enabled: false\nmemberlist: {{ toJson .Values.gossip }}', 'variable-block@2'],
 ])('the value in %j is not replaced by a default', (text, expected) => expect(outcome(text)).toBe(expected))
 
+const TIMEOUT = 'cluster-node-timeout 9000'
+
+test.each([
+  [`${LAN}if slow {\n\tc.SuspicionMult = 9\n}`, 'conditional@3'],
+  [`${LAN}switch env {\ncase far:\n\tc.SuspicionMult = 9\n}`, 'conditional@4'],
+  [`{% if slow %}\n${TIMEOUT}\n{% endif %}`, 'conditional@2'],
+  [`<% if @slow %>\n<% @a.each do |b| %>\n<% end %>\n${TIMEOUT}\n<% end %>`, 'conditional@4'],
+  ['memberlist:\n  {{- if .Values.big }}\n  gossip_nodes: 5\n  {{- end }}', 'conditional@3'],
+  [`if [ -n "$SLOW" ]; then\n  ARGS="--${TIMEOUT}"\nfi`, 'conditional@2'],
+  [`redis-server {% if slow %}--${TIMEOUT}{% endif %}`, 'conditional@1'],
+  // These conditions decide nothing.
+  [`${LAN}if err != nil {\n\treturn Peer{}\n}\nc.SuspicionMult = 9`, 'memberlist 9'],
+  [`if clustered {\n${LAN}c.SuspicionMult = 9\n}`, 'memberlist 9'],
+  [`redis-server --${TIMEOUT} {% if tls %}--tls-cluster yes{% endif %}`, 'redis 9000'],
+  [`${TIMEOUT}\n{% if slow %}\n${TIMEOUT}\n{% endif %}`, 'redis 9000'],
+  [
+    `{{- if .Values.enabled }}\nkind: ConfigMap\ndata:\n  a.conf: |\n    ${TIMEOUT}\n{{- end }}`,
+    'redis 9000',
+  ],
+])('the condition in %j gives %s', (text, expected) => expect(outcome(text)).toBe(expected))
+
+test.each([
+  ['retransmit_factor: 5', 'two-clusters@3,7'],
+  ['gossip_nodes: 4', 'loki 4'],
+])('Loki’s settings are not merged with Mimir’s %j', (setting, expected) => {
+  const loki = 'loki:\n  extraMemberlistConfig:\n    gossip_nodes: 4'
+  expect(outcome(`${loki}\nmimir:\n  structuredConfig:\n    memberlist:\n      ${setting}`)).toBe(expected)
+})
+
 test('a setting in an unknown language stops the advice for the chosen system', () => {
   expect(outcome('let options = Options::lan()\n  .with_probe_interval(secs(5));', 'memberlist')).toBe(
     'unread@2',
@@ -111,6 +140,8 @@ test.each([
   ['memberlist:\n  join_members: [tempo-gossip-ring]', 'tempo'],
   ['# tempo.yaml\nmemberlist:\n  gossip_nodes: 5', 'tempo 5'],
   ['data:\n  config: |\n    storage:\n      trace: {}\n    memberlist:\n      gossip_nodes: 5', 'tempo 5'],
+  ['distributor:\n  ring: {}\n  receivers:\n    otlp: {}\nmemberlist:\n  gossip_nodes: 5', 'tempo 5'],
+  ['compactor:\n  compaction:\n    max_block_bytes: 9\nmemberlist:\n  gossip_nodes: 5', 'tempo 5'],
   ['tracing:\n  endpoint: tempo:4317\nmemberlist:\n  gossip_nodes: 5', 'loki 5'],
   ['loki:\n  extraMemberlistConfig:\n    gossip_nodes: 5\ntempo:\n  enabled: false', 'loki 5'],
   [
