@@ -112,8 +112,13 @@ function wayOut(doubt: TimeDoubt): string[] {
     case 'dates':
       return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
     case 'clock': {
-      const flag = `--offset ${quoted(doubt.host)}=`
-      return [`Add ${flag}${doubt.behindMs / 1000}s or more, or ${flag}0s if the clocks are right.`]
+      const { behind, ahead, gapMs } = doubt
+      const flag = (host: string, ms: number): string => `--offset ${quoted(host)}=${ms / 1000}s`
+      return [
+        `If ${behind.name} is behind, add ${flag(behind.host, gapMs)} or more.`,
+        `If ${ahead.name} is ahead, add ${flag(ahead.host, -gapMs)} or less.`,
+        `If both clocks are right, add ${flag(behind.host, 0)}.`,
+      ]
     }
     case 'year':
       return ['Add --year with the year in which the logs begin.']

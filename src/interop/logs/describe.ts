@@ -193,7 +193,7 @@ export function describeInversion(
 /** Says what is open, and where. The page and the command each add their own way to answer. */
 export function describeDoubt(doubt: TimeDoubt, { logFindings: { doubts } }: Messages): string {
   const place = `${doubt.line.file}:${doubt.line.number}`
-  if (doubt.kind === 'clock') return doubts.clock(place, doubt.name, doubt.behindMs)
+  if (doubt.kind === 'clock') return doubts.clock(place, doubt.behind.name, doubt.ahead.name, doubt.gapMs)
   if (doubt.kind !== 'zone' && doubt.kind !== 'zone-name') return doubts[doubt.kind](place)
   const fitting =
     doubt.fittingMinutes === undefined ? undefined : `UTC${spellZoneOffset(doubt.fittingMinutes)}`

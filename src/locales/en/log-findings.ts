@@ -273,8 +273,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `The time at ${place} is in an unknown time zone, and ${fitting ? `as UTC it contradicts the other logs. They suggest ${fitting}.` : 'no other log shows that it is UTC.'}`,
         year: (place: string): string =>
           `The time at ${place} has no year. An outage lasts from February until then, so it is a day longer in a leap year.`,
-        clock: (place: string, host: string, behindMs: number): string =>
-          `At ${place}, ${host} reacts to an accusation ${longDuration(behindMs)} before it is logged. Either its clock is behind by at least that much, or these are two outages.`,
+        clock: (place: string, host: string, accuser: string, gapMs: number): string =>
+          `At ${place}, ${host} reacts to an accusation ${longDuration(gapMs)} before ${accuser} logs it. Either their clocks differ by at least that much, or these are two outages.`,
         untimed: (place: string): string =>
           `The line at ${place} begins or ends an outage, but has no time that can be read. Add its time, or remove the line.`,
         unordered: (place: string): string =>

@@ -57,6 +57,7 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
     whichMember: (label: string): string => `Which member is ${label}?`,
     otherHost: 'Another host, or not known',
     shift: (host: string, ms: number): string => `Add ${longDuration(ms)} to the times of ${host}`,
+    shiftBack: (host: string, ms: number): string => `Subtract ${longDuration(ms)} from the times of ${host}`,
     hosts: 'Hosts and clocks',
     host: 'Host',
     hostEvents: 'Events',

@@ -176,8 +176,8 @@ export const zhLogFindings = (format: Format): Messages => {
         zone: (place, fitting) =>
           `${place} 的时间所在时区不明，${fitting ? `按 UTC 处理会与其他日志矛盾。从其他日志看，它可能是 ${fitting}。` : '其他日志也无法表明它是 UTC。'}`,
         year: (place) => `${place} 的时间没有年份。有一次中断从 2 月持续到此时，在闰年会多出一天。`,
-        clock: (place, host, behindMs) =>
-          `在 ${place}，${host} 对一次怀疑作出了反应，比这次怀疑的记录早 ${longDuration(behindMs)}。可能是它的时钟至少慢了这么多，也可能是两次不同的中断。`,
+        clock: (place, host, accuser, gapMs) =>
+          `在 ${place}，${host} 对一次怀疑作出了反应，比 ${accuser} 记录这次怀疑早 ${longDuration(gapMs)}。可能是两者的时钟至少相差这么多，也可能是两次不同的中断。`,
         untimed: (place) =>
           `${place} 记录了一次中断的开始或结束，但没有可识别的时间。请补上时间，或删除该行。`,
         unordered: (place) =>

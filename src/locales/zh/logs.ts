@@ -52,6 +52,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
   whichMember: (label) => `${label} 是哪个成员？`,
   otherHost: '其他主机或未知',
   shift: (host, ms) => `将 ${host} 的时间加 ${longDuration(ms)}`,
+  shiftBack: (host, ms) => `将 ${host} 的时间减 ${longDuration(ms)}`,
   hosts: '主机与时钟',
   host: '主机',
   hostEvents: '事件',

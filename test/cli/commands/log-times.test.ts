@@ -110,6 +110,17 @@ describe('zones', () => {
     expect(report.outages[0].otherLines).toMatchObject([{ text: alder[0] }])
   })
 
+  test('a line in an ambiguous zone is quoted only once its zone is given', async () => {
+    const app = [
+      '2026-03-04 09:09:55 CST [WARN] cache is cold',
+      '2026-03-04 17:09:55 CST [WARN] disk is full',
+    ]
+    const quotes = async (...flags) =>
+      (await read({ app, birch: IN_UTC }, ...flags)).report.outages[0].otherLines?.map(({ text }) => text)
+    expect(await quotes()).toBeUndefined()
+    expect(await quotes('--zone=CST=+08:00')).toEqual([app[1]])
+  })
+
   test.each([
     ['--zone=CST=8', '--zone needs an offset'],
     ['--zone=CST=+25:00', '--zone needs an offset'],
@@ -152,11 +163,21 @@ describe('dates', () => {
 test('a clock that splits an outage in two is refused, until an offset says whether it is wrong', async () => {
   const refuting = (time) => `2026-03-04T${time}Z [WARN] memberlist: Refuting a dead message (from: alder)`
   const hosts = { alder: IN_UTC, cedar: [refuting('09:09:00')] }
-  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*--offset cedar=60s or more, or --offset cedar=0s/)
+  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*--offset cedar=60s or more.*--offset cedar=0s/)
   expect((await read(hosts, '--offset=cedar=60s')).outages).toEqual(ONE)
   expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
   expect((await read({ ...hosts, cedar: ['09:09:00', '09:10:29'].map(refuting) })).outages).toHaveLength(2)
   expect((await read({ ...hosts, cedar: [refuting('08:03:00')] })).outages).toHaveLength(2)
+})
+
+test('the refusal also offers to correct the accuser, whose clock may be the wrong one', async () => {
+  const hosts = {
+    alder: outage('2026-03-04T09:15:#Z'),
+    birch: IN_UTC,
+    cedar: ['2026-03-04T09:10:00Z [WARN] memberlist: Refuting a dead message (from: alder)'],
+  }
+  expect((await read(hosts)).stderr).toContain('If alder is ahead, add --offset alder=-300s')
+  expect((await read(hosts, '--offset=alder=-300s')).outages).toEqual(ONE)
 })
 
 describe('lines that cannot be placed', () => {

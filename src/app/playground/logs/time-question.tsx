@@ -42,14 +42,18 @@ function choicesFor(doubt: TimeDoubt, { logs, logFindings }: Messages): Choices 
           change: { zones: new Map(doubt.names.map((name) => [name, minutes])) },
         })),
       }
-    case 'clock':
+    case 'clock': {
+      const { behind, ahead, gapMs } = doubt
+      const offset = (host: string, ms: number): Corrections => ({ offsetsMs: new Map([[host, ms]]) })
       return {
-        label: logs.offsetOf(doubt.name),
-        answers: [doubt.behindMs, 0].map((ms) => ({
-          label: ms > 0 ? logs.shift(doubt.name, ms) : logs.clocksAgree,
-          change: { offsetsMs: new Map([[doubt.host, ms]]) },
-        })),
+        label: logs.offsetOf(logFindings.names([behind.name, ahead.name])),
+        answers: [
+          { label: logs.shift(behind.name, gapMs), change: offset(behind.host, gapMs) },
+          { label: logs.shiftBack(ahead.name, gapMs), change: offset(ahead.host, -gapMs) },
+          { label: logs.clocksAgree, change: offset(behind.host, 0) },
+        ],
       }
+    }
     case 'year': {
       const years = Array.from({ length: OFFERED_YEARS }, (_, ago) => new Date().getFullYear() - ago)
       return { label: logs.firstYear, answers: years.map((year) => ({ label: `${year}`, change: { year } })) }

@@ -6,7 +6,7 @@
 import { groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LogLine } from '../../../sim/trace/incident.ts'
 import { type OtherLine, secondsIn } from '../parsing/other-lines.ts'
-import { completeTime } from '../time/time.ts'
+import { completeTime, lacksZone } from '../time/time.ts'
 import { longestOf, type Row } from './outage-rows.ts'
 
 export interface Quote extends LogLine {
@@ -62,6 +62,8 @@ export function quotesAround(
   const candidates: OtherLine[] = []
   for (const { other, member, offsetMs } of lines) {
     if (other.time === null) continue
+    // In a zone such as CST, the line may be from many hours earlier or later.
+    if (other.time.zone && lacksZone(other.time) && offsetMs === 0) continue
     const ms = completeTime(other.time, fromMs - offsetMs, false) + offsetMs
     if (ms < fromMs - BEFORE_MS || ms > toMs + afterMs) continue
     const nearStart = -Math.abs(ms - fromMs) / MS_PER_POINT

@@ -11,6 +11,12 @@ import type { Logs } from '../read.ts'
 import { type DateOrder, isoOf, lacks } from './time.ts'
 import { minutesOfName, ZONE_OFFSETS } from './zones.ts'
 
+/** The `id` of a host, and what the report calls it. */
+interface Clock {
+  readonly host: string
+  readonly name: string
+}
+
 export type TimeDoubt = { readonly line: LogLine } & (
   | { readonly kind: 'dates'; readonly orders: readonly DateOrder[] }
   /**
@@ -22,8 +28,8 @@ export type TimeDoubt = { readonly line: LogLine } & (
       readonly names: readonly string[]
       readonly fittingMinutes?: number
     }
-  /** The clock of `host`, which the report calls `name`, seems to be behind by at least `behindMs`. */
-  | { readonly kind: 'clock'; readonly host: string; readonly name: string; readonly behindMs: number }
+  /** Two clocks seem to be at least `gapMs` apart. The logs do not show which of them is wrong. */
+  | { readonly kind: 'clock'; readonly behind: Clock; readonly ahead: Clock; readonly gapMs: number }
   | { readonly kind: 'year' | 'untimed' | 'unordered' }
 )
 
@@ -63,13 +69,16 @@ function clockDoubt(
   { offsetsMs }: Corrections,
 ): TimeDoubt | undefined {
   const { events, members } = incident
-  const hostOf = ({ observer }: LoggedEvent): string =>
-    summary.hosts.find(({ member }) => member === observer)?.id ?? ''
+  const clockOf = ({ observer }: LoggedEvent): Clock => ({
+    host: summary.hosts.find(({ member }) => member === observer)?.id ?? '',
+    name: members[observer]?.name ?? '',
+  })
   const outageOf = (event: number): Outage | undefined =>
     outages.find(({ evidence }) => evidence.includes(event))
   for (const { effect, cause, earlyMs } of summary.inversions.slice(0, MAX_COMPARED)) {
     const [reaction, accusation] = [events[effect], events[cause]] as [LoggedEvent, LoggedEvent]
-    const isCorrected = [reaction, accusation].some((one) => offsetsMs?.has(hostOf(one)))
+    const [behind, ahead] = [clockOf(reaction), clockOf(accusation)]
+    const isCorrected = offsetsMs?.has(behind.host) || offsetsMs?.has(ahead.host)
     // Further apart, the accuser's log more likely just begins later.
     if (isCorrected || earlyMs >= ZONE_STEP_MS || !reaction.line) continue
     const reactsAgain = events.some(
@@ -81,8 +90,7 @@ function clockDoubt(
         accuser === reaction.accuser,
     )
     if (reactsAgain || (outageOf(effect) ?? outageOf(cause)) === outageOf(cause)) continue
-    const name = members[reaction.observer]?.name ?? ''
-    return { kind: 'clock', line: reaction.line, host: hostOf(reaction), name, behindMs: earlyMs }
+    return { kind: 'clock', line: reaction.line, behind, ahead, gapMs: earlyMs }
   }
   return undefined
 }
