@@ -56,7 +56,8 @@ export interface Cluster extends Capabilities {
   /** Set on the first screen, where nothing is emphasised because the user has done nothing yet. */
   readonly isUntouched?: boolean
   readonly selected: number | null
-  select(node: number | null): void
+  /** Handles a click on a node, or Enter on its button. Repeated clicks end by deselecting it. */
+  click(node: number): void
 
   name(node: number): string
   /** A node's unabbreviated name. Defined only if `name` abbreviates, as it does for real logs. */

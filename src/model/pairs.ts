@@ -20,6 +20,7 @@ import { mutedOf } from './muted.ts'
 import { showsStamps } from './presenters/registry.ts'
 import { describeBeliefCounts } from './read-lists.ts'
 import { describeBelief } from './simulated/beliefs.ts'
+import { inspectNode } from './simulated/click.ts'
 import { sidesShown } from './simulated/sides.ts'
 import { createVerdictCheck, type VerdictCheck } from './verdicts.ts'
 
@@ -104,7 +105,10 @@ function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pair
     hidden: mutedOf(muted, []).beliefs,
     describe: cluster.describePair,
     isSelected,
-    toggle: (pair) => selectPair(run.viewState, isSelected(pair) ? null : pair),
+    toggle(pair) {
+      if (!isSelected(pair)) inspectNode(run, pair.observer)
+      selectPair(run.viewState, isSelected(pair) ? null : pair)
+    },
     entries: {
       selected,
       observer,
@@ -140,7 +144,7 @@ function describeEntries({ protocol }: Run, { headings, drains }: MemberLists, t
  * The matrix for real logs. Only members whose log was loaded have a row. Selecting a cell selects its
  * column's member, so that the panel lists that member's events.
  */
-function loggedPairs({ order, observes, selected, select, describePair }: Cluster, t: Messages): Pairs {
+function loggedPairs({ order, observes, selected, click, describePair }: Cluster, t: Messages): Pairs {
   const observers = order.filter(observes)
   return {
     observers,
@@ -149,7 +153,7 @@ function loggedPairs({ order, observes, selected, select, describePair }: Cluste
     hidden: new Set(),
     describe: describePair,
     isSelected: ({ subject }) => subject === selected,
-    toggle: ({ subject }) => select(subject === selected ? null : subject),
+    toggle: ({ subject }) => click(subject),
   }
 }
 

@@ -48,7 +48,7 @@ export function memberListsOf(run: Run, t: Messages): MemberLists {
       const { list, close } = sample
       if (list === null || close !== observer) return null
       return {
-        members: failedFirst(lists.members, list),
+        members: lists.members,
         ...(lists.members.length > 1 && { summary: describeBeliefCounts(list, t) }),
         contacts: describeContacts(sample, observer, t),
       }
@@ -85,13 +85,6 @@ function beliefIn(sample: RoundSample, observer: number, member: number): number
 function stampIn(sample: RoundSample, observer: number, member: number): number {
   const { stamps, has, listStamps } = sample
   return (member === sample.member ? stamps[has[observer] as number] : listStamps?.[member]) ?? ABSENT
-}
-
-/**
- * Sorts the members that are not alive first, because the user would not find them among thousands of rows.
- */
-function failedFirst(members: readonly number[], list: Uint8Array): readonly number[] {
-  return [false, true].flatMap((isLive) => members.filter((member) => (list[member] === LIVE) === isLive))
 }
 
 /** Sums up entries by belief, as in "4,094 alive and 2 stale". */

@@ -122,7 +122,7 @@ test('a printed legend is whole, and does not refer to the panel', async ({ page
 test('the timeout’s handle keeps the focus when the sentences appear', async ({ page }) => {
   await openPage(
     page,
-    `/#run=${btoa(JSON.stringify({ scenario: { nodes: 12, params: { exchange: 'push-pull', tFailMs: 2000 } }, tick: 120, selected: 3 }))}`,
+    `/#run=${btoa(JSON.stringify({ scenario: { nodes: 12, params: { exchange: 'push-pull', tFailMs: 2000 } }, tick: 120, focus: 3, present: true }))}`,
   )
   const handle = page.locator('.age-chart .knob input')
   await handle.focus()
@@ -132,3 +132,31 @@ test('the timeout’s handle keeps the focus when the sentences appear', async (
   await expect(page.locator('.why')).toBeVisible()
   await expect(handle).toBeFocused()
 })
+
+for (const [screen, viewport] of [
+  ['on a laptop', { width: 1366, height: 650 }],
+  ['presented', { width: 1280, height: 720 }],
+] as const)
+  test(`${screen}, a click shows a node’s list and reasons, and the next makes it the topic`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    await openCrash(page)
+    if (screen === 'presented') await page.keyboard.press('p')
+    await waitForLayout(page)
+    const node = page.locator('.graph-node[data-node="1"]')
+    const list = page.getByRole('table', { name: /^what n1 believes/i })
+    const chart = page.locator('.age-chart h3')
+    await node.click()
+    await expect(list.locator('tbody tr')).toHaveCount(12)
+    await expect(page.locator('.why li').last()).toContainText('n1 will presume n9 dead')
+    const buttons = ['Kill n1', 'View as n1'].map((name) => page.getByRole('button', { name }))
+    for (const part of [list, page.locator('.why h2'), ...buttons])
+      await expect(part).toBeInViewport({ ratio: 1 })
+    await expect(chart).toHaveText('Age of n9’s timestamp at n1')
+    await node.press('Enter')
+    await expect(chart).toContainText('Age of n1’s timestamp')
+    await expect(list).toBeInViewport({ ratio: 1 })
+    await node.press('Enter')
+    await expect(node).toHaveAttribute('aria-pressed', 'false')
+  })

@@ -21,7 +21,7 @@ async function openAt(raw, round) {
 async function choose(run, node, to) {
   run.viewState.dispatch({ type: 'select', node })
   run.player.setCaller(node)
-  readCluster(run, en).select(to)
+  readCluster(run, en).click(to)
   await drawAt(run, run.frame.tick)
 }
 

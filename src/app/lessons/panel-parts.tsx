@@ -4,7 +4,7 @@ import { useLive, useRun, useViewState } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
-import { NodeControls, NodeData, NodeList } from '../playground/node/node-panel.tsx'
+import { NodeControls, NodeData, NodeDetails, NodeList } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps extends RunProps {
   /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
@@ -36,6 +36,7 @@ export function SelectedNodePanel({ run }: RunProps) {
     <div key={selected}>
       <NodeControls run={run} node={selected} />
       <NodeData run={run} node={selected} />
+      <NodeDetails run={run} node={selected} />
     </div>
   )
 }

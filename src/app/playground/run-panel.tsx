@@ -1,11 +1,11 @@
 /**
- * The side panel of a simulated run. It has one order, and a part may be absent but never changes places. Whatever
+ * The side panel of a simulated run. It has one order, and only the selected node's list changes places. Whatever else
  * varies in length comes after the topic's chart, so that the chart stays under the pointer.
  */
 
 import { useMemo } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
-import { useLive, useRun, useViewState } from '../../model/use-run.ts'
+import { useLive, useLiveValue, useRun, useViewState } from '../../model/use-run.ts'
 import { comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
 import { isOriginalSystem } from '../../session/original-system.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
@@ -32,9 +32,9 @@ import { PLAYLIST } from '../route.ts'
 import { Guide } from './guide/guide.tsx'
 import { Intro, LessonOffer } from './guide/intro.tsx'
 import { Suggestion } from './guide/suggestion.tsx'
-import { NodeControls, NodeData, NodeList, PresenterActions } from './node/node-panel.tsx'
+import { NodeControls, NodeData, NodeDetails, NodeList, PresenterActions } from './node/node-panel.tsx'
 import { HistoryTools } from './stage/run-tools.tsx'
-import { FocusEntries, TopicSection } from './topic-section.tsx'
+import { FocusEntries, leadsWithList, TopicSection } from './topic-section.tsx'
 
 const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
 // It comes with its text in every language.
@@ -54,12 +54,15 @@ export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isEx
   const isPaired = useIsPaired(run)
   const embedded = useViewState(run, isEmbedded)
   const isOriginal = useRun(run, ({ scenario }) => isOriginalSystem(scenario))
+  const isListFirst = useLiveValue(run, leadsWithList)
+  const list = selected !== null && <NodeData key={`list ${selected}`} run={run} node={selected} />
   // A presented comparison has its answer on the stage. A hidden chart would still mark its node in the graph.
   if (isPresenting && isPaired) return null
   if (isPresenting)
     return (
       <>
         <PresenterActions run={run} />
+        {isListFirst && list}
         <TopicSection run={run} isExpanded={isExpanded} />
         <Merge run={run} />
         {isOriginal && <OriginalPanel run={run} />}
@@ -81,12 +84,14 @@ export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isEx
     <>
       <Prompt run={run} />
       {selected !== null && <NodeControls key={selected} run={run} node={selected} />}
+      {isListFirst && list}
       <TopicSection run={run} isExpanded={isExpanded} />
       <div className="run-panel">
         <Merge run={run} />
         {!hasAllPairs && <SampleStatus run={run} />}
         <FocusEntries run={run} />
-        {selected !== null && <NodeData key={selected} run={run} node={selected} />}
+        {!isListFirst && list}
+        {selected !== null && <NodeDetails key={selected} run={run} node={selected} />}
         <DefaultList run={run} />
         <Background run={run} />
         <FirstLesson run={run} />

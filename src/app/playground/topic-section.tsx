@@ -10,7 +10,7 @@ import { isOriginalSystem } from '../../session/original-system.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
-import { topicOf } from '../../session/topic/topic.ts'
+import { isAboutFailure, stopsLater, topicOf } from '../../session/topic/topic.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
@@ -128,6 +128,19 @@ export function FocusEntries({ run: handle }: RunProps) {
   return <MemberEntries run={run} member={member} isOpenByDefault={hasFailed && !isCharted} />
 }
 
+/**
+ * Whether the selected node's list comes before the topic. It does not if the user has stopped that node or follows its
+ * update, because the others' beliefs are then the point.
+ */
+export function leadsWithList(run: Run): boolean {
+  const { selected } = run.viewState.get()
+  if (selected === null || !isRunning(run.frame, selected)) return false
+  const { kind, member } = topicOf(run)
+  if (member !== selected) return true
+  // The chart must stay in its place when the user steps back past the kill.
+  return !followsChosenUpdate(run) && !(kind === 'member' && stopsLater(run, member))
+}
+
 /** A rumour is always the topic, so its tables need not give way to it. */
 function followsChosenUpdate(run: Run): boolean {
   return topicOf(run).kind === 'update' && !spreadsRumour(run.protocol)
@@ -138,16 +151,21 @@ function useTopicParts(run: Run) {
   const t = useMessages()
   const isInGuide = useStore(usePage().guide, (guide) => guide.hasChart)
   const { frame, trace, schedule } = run
-  const { selected, present } = run.viewState.get()
+  const { present } = run.viewState.get()
   const isFollowing = topicOf(run).kind === 'update'
   const { givenUp = 0, suspected = 0 } = falsePositivesAt(trace, frame.tick) ?? {}
-  const isChanged = schedule.scenario.actions.length > 0 || run.store.get().history.at(-1)?.isRerun === true
+  const isRerun = run.store.get().history.at(-1)?.isRerun === true
+  const isChanged = schedule.scenario.actions.length > 0 || isRerun
   const isIdle = !isChanged && givenUp + suspected === 0 && !isFollowing && !isInGuide
-  const hasFigures = detectsFailures(run.protocol) && (isInGuide || !isFollowing)
+  // After a change of a setting, even a count of zero is its result, and the chart's handle may be in use.
+  const hasNothingToSay =
+    givenUp + suspected === 0 && !isRerun && !isAboutFailure(run) && !isAboutNetwork(run)
+  const givesWay = isFollowing || (hasNothingToSay && leadsWithList(run))
+  const hasFigures = detectsFailures(run.protocol) && (isInGuide || !givesWay)
   const canChart = hasFigures && ageMeasureOf({ run, frame, t }) !== null
   // A presentation has room for it from the start, unless the article's functions are there.
   const hasRoom = present && !isOriginalSystem(schedule.scenario)
-  return { hasFigures, hasChart: canChart && (!isIdle || selected !== null || hasRoom), isIdle }
+  return { hasFigures, hasChart: canChart && (!isIdle || hasRoom), isIdle }
 }
 
 /** A phone's low sheet has room for one part. It scrolls to the topic when the user follows an update or moves the slider. */

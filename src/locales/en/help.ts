@@ -6,7 +6,7 @@ export const enHelp = {
   text: [
     'In timestamp gossip, each node keeps a member list with the latest timestamp it has heard from each member. Every round it puts its own clock time into the list and sends the list to another node, which keeps the newer timestamps. The settings offer other protocols and explain each of them.',
     'In timestamp gossip, no node is told that another has failed. A member whose timestamp gets too old is marked stale, and later removed. Detection takes time, and can produce false positives.',
-    'In the graph, a link is an entry in a member list, or at first the address of a seed node. It holds two nodes together until it goes stale. A node shows its actual state, and the list or bubble beside it shows what it believes. Select a node to see its whole list. Click a message to see what it carries.',
+    'In the graph, a link is an entry in a member list, or at first the address of a seed node. It holds two nodes together until it goes stale. A node shows its actual state, and the list or bubble beside it shows what it believes. Click a node to see its list. During a failure, click it again to see what the others believe about it. Click a message to see what it carries.',
   ] as readonly string[],
   glossary: 'Glossary',
   keys: 'Keys',

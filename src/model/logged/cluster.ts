@@ -44,9 +44,9 @@ export function readLoggedCluster(replay: Replay, t: Messages): Cluster {
     order,
     focus,
     selected,
-    select(member) {
-      replay.select(member)
-      if (member !== null) replay.showPanel('events')
+    click(member) {
+      replay.select(member === selected ? null : member)
+      if (member !== selected) replay.showPanel('events')
     },
     name,
     fullName: (member) => fullName(replay, member),

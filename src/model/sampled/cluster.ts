@@ -17,6 +17,7 @@ import { describeStamp } from '../presenters/stamps.ts'
 import { memberListsOf } from '../read-lists.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
 import { describeVerdict } from '../simulated/beliefs.ts'
+import { clickNode } from '../simulated/click.ts'
 import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
 import { newestStamp, stampIndexIn } from './counts.ts'
 import { observerCounts, type SampledRun } from './failures.ts'
@@ -54,6 +55,7 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
   return {
     ...SAMPLED,
     ...parts,
+    click: (node) => clickNode(run, node),
     moment: [sample, run.schedule, parts.network.sides, stamp, spread && samples.version],
     focus,
     isFocusInTrouble,

@@ -5,7 +5,6 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run } from '../../session/session.ts'
 import { readNode } from '../../session/view-state.ts'
 import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
@@ -40,11 +39,6 @@ export function simulatedParts(run: Run, t: Messages) {
     order: idsUpTo(frame.nodes),
     // A click may come from the picture of a larger cluster that has just been replaced.
     selected: readNode(viewState.get().selected, frame.nodes) ?? null,
-    select(selected: number | null) {
-      // A presenter's buttons always act on some node, so deselecting one would aim them at another.
-      const keepsAim = selected === null && viewState.get().present && !isEmbedded(viewState.get())
-      if (!keepsAim) viewState.dispatch({ type: 'select', node: selected })
-    },
     name: nodeName,
     state: (node: number) => actualState(frame, node),
     observes: (node: number) => isRunning(frame, node),

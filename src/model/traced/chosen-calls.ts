@@ -68,20 +68,20 @@ export function isChoosing(run: Run): boolean {
 }
 
 /**
- * Returns the `Cluster` members for choosing a partner. While the user is picking one, it overrides `select`, so that
- * selecting a node in any view picks that node, and deselecting cancels.
+ * Returns the `Cluster` members for choosing a partner. While the user is picking one, it overrides `click`, so that
+ * a click in any view picks that node, and a click on the caller cancels.
  */
-export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick<Cluster, 'select'>> {
+export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick<Cluster, 'click'>> {
   const { caller } = run.player.store.get()
   const pending = pendingCalls(run).map(({ node, to }) => [node, to] as const)
   if (caller === null) return { choices: { pending, offered: [] } }
   const offered = possiblePartners(run, caller)
   return {
     choices: { pending, offered },
-    select(to) {
-      if (to !== null && !offered.includes(to)) return
+    click(to) {
+      if (to !== caller && !offered.includes(to)) return
       run.player.setCaller(null)
-      if (to === null) return
+      if (to === caller) return
       // Highlight a partner that is not running, so that the next steps show the effects of the unanswered call.
       if (!isRunning(run.frame, to)) run.viewState.dispatch({ type: 'highlight', member: to })
       const only =

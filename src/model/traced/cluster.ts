@@ -21,6 +21,7 @@ import type { FocusEntries } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
 import { beliefsShown, describeBelief, describeCell } from '../simulated/beliefs.ts'
+import { clickNode } from '../simulated/click.ts'
 import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
 import { relays } from '../simulated/relay.ts'
 import { explainedObserverOf } from '../why/observer.ts'
@@ -89,6 +90,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   return {
     ...capabilities,
     ...parts,
+    click: (node) => clickNode(run, node),
     ...choosingParts(run),
     moment: [
       trace,

@@ -37,6 +37,8 @@ export type Target =
 export type TopicEvent =
   /** A node was selected, or deselected with null. */
   | { readonly type: 'select'; readonly node: number | null }
+  /** A node was selected to see what it believes about a member, which stays the topic. */
+  | { readonly type: 'inspect'; readonly node: number; readonly member: number }
   /** An update was chosen, or given up with null. */
   | { readonly type: 'follow'; readonly update: Followed | null }
   /** The page turned to a member without selecting it, for example to show one of its events. */
@@ -52,6 +54,8 @@ export function reduceTopic(state: TopicState, event: TopicEvent): TopicState {
   switch (event.type) {
     case 'select':
       return select(state, event.node)
+    case 'inspect':
+      return highlight({ ...state, selected: event.node }, event.member)
     case 'follow':
       if (event.update === null) return { ...state, followed: null }
       return {

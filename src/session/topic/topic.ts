@@ -103,6 +103,13 @@ function lastFailed(frame: Frame): number | null {
 
 const STOPS = new Set(['kill', 'crash', 'freeze', 'leave'])
 
+/** Whether the scenario stops a node at or after the drawn frame. */
+export function stopsLater({ schedule, frame }: TopicSource, member: number): boolean {
+  return schedule.scenario.actions.some(
+    ({ at, kind, node }) => at >= frame.tick && node === member && STOPS.has(kind),
+  )
+}
+
 /** A node that runs again keeps the focus, because how the others take it back is the rest of its story. */
 function lastRecovered({ scenario }: FaultSchedule, { tick }: Frame): number | null {
   const node = scenario.actions.filter(({ at, kind }) => at < tick && STOPS.has(kind)).at(-1)?.node

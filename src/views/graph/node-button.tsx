@@ -79,7 +79,7 @@ export const NodeButton = memo(function NodeButton({
       onKeyUp={({ key }) => key === 'Shift' && hold(null)}
       onClick={() => {
         if (cutting) cutting.setSideA(toggleSide(cutting.sideA, node))
-        else renderer.current?.input?.cluster.select(selected ? null : node)
+        else renderer.current?.input?.cluster.click(node)
       }}
     />
   )

@@ -91,9 +91,7 @@ export function useGraphPointer(
         openMenuFor({ target, x: event.clientX, y: event.clientY })
       // Clicking a node's list selects the node, just as clicking its button does.
       const isOnList = event.target instanceof Element && event.target.closest('button, .cut-layer') === null
-      const cluster = renderer.current?.input?.cluster
-      if (target.kind === 'node' && isOnList)
-        cluster?.select(cluster.selected === target.node ? null : target.node)
+      if (target.kind === 'node' && isOnList) renderer.current?.input?.cluster.click(target.node)
     },
   }
 }

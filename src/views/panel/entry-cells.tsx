@@ -1,6 +1,7 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
 import { type ReactNode, useState } from 'react'
 import type { Headings, MemberListRow } from '../../model/lists/member-lists.ts'
+import { SHORT_LIST_ROWS } from '../../model/lists/row-order.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { WrongVerdict } from '../../model/verdicts.ts'
 import type { RunHandle } from '../../session/session.ts'
@@ -10,18 +11,21 @@ import { BeliefLabel } from '../beliefs/belief-label.tsx'
 
 /** Longer tables are cut short. One that nobody asked for would push the cluster's status out of sight. */
 const MAX_ROWS = { selected: 256, unasked: 24 }
-const FIRST_ROWS = 12
 const MORE_ROWS = 50
 
-/** Shortens a large cluster's table. Returns the nodes to show, and the button that shows more. */
+/**
+ * Shortens a long table. Returns the nodes to show, and the button that shows more. If the rows that matter come first,
+ * a dozen are enough.
+ */
 export function useFirstRows(
   run: RunHandle,
   nodes: readonly number[],
+  isRanked = false,
 ): readonly [readonly number[], ReactNode] {
   const { lists } = useMessages()
-  const [limit, setLimit] = useState(FIRST_ROWS)
+  const [limit, setLimit] = useState(SHORT_LIST_ROWS)
   const maxRows = useViewState(run, ({ selected }) => MAX_ROWS[selected === null ? 'unasked' : 'selected'])
-  if (nodes.length <= Math.max(maxRows, limit)) return [nodes, null]
+  if (nodes.length <= Math.max(isRanked ? 0 : maxRows, limit)) return [nodes, null]
   return [
     nodes.slice(0, limit),
     <button key="more" type="button" className="quiet" onClick={() => setLimit(limit + MORE_ROWS)}>

@@ -3,6 +3,7 @@ import { hasStamps } from '../../sim/core/members/holding.ts'
 import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
+import { importantFirst } from '../../model/lists/row-order.ts'
 import { describeStamp } from '../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../model/read-lists.ts'
 import { useViewState } from '../../model/use-run.ts'
@@ -29,7 +30,11 @@ export function MemberList({ run, observer, isUnseen }: Props) {
   const focus = hasStamps(protocol) ? topicOf(run).member : null
   const lists = memberListsOf(run, t)
   const list = lists.wholeList(observer)
-  const [members, more] = useFirstRows(run, list?.members ?? lists.members)
+  const all = list?.members ?? lists.members
+  // A partial view has an order of its own.
+  const isRanked = lists.capacity === null
+  const ordered = isRanked ? importantFirst(all, (member) => lists.belief(observer, member), focus) : all
+  const [members, more] = useFirstRows(run, ordered, isRanked && !isUnseen)
   if (list === null) return <p className="note">{t.later.loading}</p>
   return (
     <>

@@ -37,7 +37,7 @@ export function useCommands(history: History, cluster: Cluster, viewport: Viewpo
     const { left, tickAt, shown, yOf, laneHeight } = layout
     if (at.x < left && !history.story?.silence(layout)) {
       const member = [...shown].find((node) => Math.abs(yOf(node) - at.y) <= laneHeight / 2)
-      if (member !== undefined) cluster.select(member === cluster.selected ? null : member)
+      if (member !== undefined) cluster.click(member)
     } else if (history.story) {
       const event = eventAt(readDiagram(history, cluster, layout), at)
       if (event) void history.story.stepTo(event)

@@ -97,7 +97,7 @@ function TableRow({ run, cluster, lists: { table, ageMs }, node }: TableRowProps
           className={cluster.hasStamps && node === cluster.focus ? 'member focus' : 'member'}
           aria-pressed={selected}
           aria-label={t.tableView.select(node)}
-          onClick={() => cluster.select(selected ? null : node)}
+          onClick={() => cluster.click(node)}
         >
           {cluster.name(node)}
         </button>

@@ -121,7 +121,7 @@ function createLecturer(run: Run) {
     model = { ...earlier, selected, topic: { ...topic, node: topic.node ?? selected } }
   }
   const select = (selected: number | null): void => {
-    readCluster(run, t).select(selected)
+    run.viewState.dispatch({ type: 'select', node: selected })
     if (selected === model.selected) return
     const { kind, node } = model.topic
     const topic =
@@ -151,7 +151,7 @@ function createLecturer(run: Run) {
       if (to === undefined || !checkCallable(run.protocol, run.schedule.scenario).ok) return
       select(node)
       run.player.setCaller(node)
-      readCluster(run, t).select(to)
+      readCluster(run, t).click(to)
       const { topic, actions } = model
       record(topic.kind === 'run' ? { ...topic, kind: 'member' } : topic, [...actions, 'call'])
     },
@@ -307,7 +307,8 @@ test('after a kill, another selection and Undo, the buttons and the topic each h
   const { headings, figures, panel } = await pageOf(run)
   expect(headings).toEqual(['n1', RULE, 'About the whole run', 'Age of n2’s timestamp at n1'])
   expect(figures).toBe('False positives so far 0 times that any node presumed any live member dead')
-  expect(panel).not.toContain('n3')
+  // Only n1's own list has a row for it.
+  expect(panel.replace(/n1’s member list.*?(?=About the whole run)/, '')).not.toContain('n3')
 })
 
 test.each(someOf(DECLARATIONS, 3))(
@@ -514,9 +515,18 @@ slowTest(
     await expectTexts('The network is no longer split', 'False positives so far')
     for (let left = 3; left > 0; left--) await run.undo()
     await expectTexts('n1’s timestamp', 'Nodes that have n1’s')
-    // The sentences about the topic stay in its part, above the selected node's.
+    // The sentences about the topic stay in its part, below the selected node's.
     run.viewState.dispatch({ type: 'select', node: 4 })
-    expect(markupOf(<RunPanel run={run} />, t)).toMatch(/follow-panel.*sample-status.*node-data/)
+    expect(markupOf(<RunPanel run={run} />, t)).toMatch(/node-data.*follow-panel.*sample-status/)
+    // A click on a running node leaves a failure as the topic, and the next one turns to the node.
+    await run.inject({ kind: 'kill', node: 3 })
+    await run.player.step(2)
+    for (const member of [3, 5]) {
+      await pageOf(run)
+      readCluster(run, t).click(5)
+      await vi.waitFor(async () => expect((await pageOf(run)).highlighted).toBe(member))
+      expect(run.viewState.get().selected).toBe(5)
+    }
   },
 )
 

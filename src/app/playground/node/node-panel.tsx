@@ -76,7 +76,7 @@ export function NodeControls({ run: handle, node }: SelectedProps) {
   )
 }
 
-/** What a node holds, and where it runs. */
+/** What a node holds. */
 export function NodeData({ run: handle, node }: SelectedProps) {
   const run = useLive(handle)
   const t = useMessages()
@@ -88,20 +88,21 @@ export function NodeData({ run: handle, node }: SelectedProps) {
       {capabilitiesOf(run).hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
       <NodeList run={run} node={node} />
       {health && <p className="note figure">{health}</p>}
-      <NodeDetails run={run} node={node} />
     </section>
   )
 }
 
-/** What a presentation keeps of the panel: the actions of the selected node, or else of the focus member. */
+/** A presentation's buttons, which act on the selected node, or else on the focus member. */
 export function PresenterActions({ run: handle }: RunProps) {
   const run = useLive(handle)
   const node = targetNode(run)
+  const { hasTrace, hasMemberLists, hasStamps } = capabilitiesOf(run)
   return (
     <div className="presenter-actions">
       <h2 translate="no">{nodeName(node)}</h2>
       <NodeActions run={run} node={node}>
-        {capabilitiesOf(run).hasStamps && <FollowNext run={run} node={node} isBrief />}
+        {hasStamps && <FollowNext run={run} node={node} isBrief />}
+        {hasMemberLists && hasTrace && <ObserverButton run={run} node={node} />}
       </NodeActions>
     </div>
   )
@@ -228,7 +229,8 @@ function ObserverButton({ run, node }: NodeProps) {
 }
 
 /** Where a node runs, and whom it knew when it started. */
-export function NodeDetails({ run, node }: NodeProps) {
+export function NodeDetails({ run: handle, node }: SelectedProps) {
+  const run = useLive(handle)
   const t = useMessages()
   const { frame, protocol } = run
   const { shape, meaning } = presenterFor(protocol).topology({ run, frame, t })

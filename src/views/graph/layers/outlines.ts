@@ -57,7 +57,8 @@ export function outlineShapes(input: SceneInput): Shape[] {
   const dashes = new Map([
     [observer, [2, 5]],
     [selectedSubject, [5, 5]],
-    [cluster.selected, []],
+    // The blue ring is mark enough for a selected node.
+    [cluster.selected === ringedNode(input) ? null : cluster.selected, []],
   ])
   for (const [node, dash] of dashes) {
     if (node === null) continue
