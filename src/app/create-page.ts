@@ -1,5 +1,7 @@
 /** Creates the page's state, and carries out its commands to open and close things. */
+
 import { createStore, watchPart } from '../session/store.ts'
+import { refusesForSecrecy } from '../session/view-as.ts'
 import { showView } from '../session/view-state.ts'
 import { createOpening } from './opening.ts'
 import { NO_PROMPT, type OpenDialogs, type OpenRequest, type Page } from './page.ts'
@@ -14,6 +16,8 @@ export function createPage(parts: PageParts): Page {
   const features = new Map<(page: Page) => unknown, unknown>()
 
   function open(request: OpenRequest): void {
+    // These show the faults, or the other nodes' variables.
+    if (['faults', 'settings', 'editor'].includes(request.kind) && refusesForSecrecy(run)) return
     if (request.kind === 'editor') {
       page.editor.set({ line: request.line ?? 1, openedText: request.text ?? page.editor.get().openedText })
       // The graph takes the place of the Code view.

@@ -97,6 +97,7 @@ export const DISPLAY_KEYS = [
   'selected',
   'focus',
   'observer',
+  'hideTruth',
   'pair',
   'followed',
   'muted',

@@ -111,7 +111,7 @@ function cleanRunValue(
   if (key === 'speed') return value === 'top' ? value : cleanNumber(field, { fractional: true })
   if (key === 'take' || key === 'rules') return cleanNumber(field)
   if (['selected', 'observer', 'focus'].includes(key)) return cleanNumber(field, { unit: 'member' })
-  if (key === 'present') return cleanSwitch(value)
+  if (key === 'present' || key === 'hideTruth') return cleanSwitch(value)
   if (typeof value !== 'string') return value
   if (key === 'view' || key === 'beside') return matchName(value, views) ?? value.toLowerCase()
   return key === 'caption' ? value.trim() || null : value.toLowerCase()

@@ -291,6 +291,7 @@ const DISPLAY = object<['speed', ...typeof DISPLAY_KEYS]>({
   selected: NODE,
   focus: NODE,
   observer: NODE,
+  hideTruth: { type: 'boolean', description: 'Whether to show only what the observer can know.' },
   pair: AS_SAVED,
   explained: AS_SAVED,
   followed: AS_SAVED,

@@ -28,6 +28,7 @@ import { enHeartbeats, enMatrix } from './en/matrix.ts'
 import { enMessageKinds, enShortKinds, enStamps } from './en/message-kinds.ts'
 import { enNarration } from './en/narration.ts'
 import { enNumbers } from './en/numbers.ts'
+import { enObserver } from './en/observer.ts'
 import { enOverlay } from './en/overlay.ts'
 import { enPicture } from './en/picture.ts'
 import { enPlaylist } from './en/playlist.ts'
@@ -101,6 +102,7 @@ export const en = {
   controls: enControls,
   ages: enAges,
   why: enWhy(format),
+  observer: enObserver(format),
   glossary: enGlossary,
   parameters: enParameters,
   numbers: enNumbers,

@@ -31,6 +31,7 @@ import { zhHeartbeats, zhMatrix } from './zh/matrix.ts'
 import { zhMessageKinds, zhShortKinds, zhStamps } from './zh/message-kinds.ts'
 import { zhNarration } from './zh/narration.ts'
 import { zhNumbers } from './zh/numbers.ts'
+import { zhObserver } from './zh/observer.ts'
 import { zhOverlay } from './zh/overlay.ts'
 import { zhPicture } from './zh/picture.ts'
 import { zhPlaylist } from './zh/playlist.ts'
@@ -100,6 +101,7 @@ export const zh: Messages = {
   controls: zhControls,
   ages: zhAges,
   why: zhWhy(format),
+  observer: zhObserver(format),
   glossary: zhGlossary,
   parameters: zhParameters,
   numbers: zhNumbers,

@@ -5,8 +5,10 @@
  */
 
 import type { Run, SessionHandle } from '../session/session.ts'
+import { isTruthHidden } from '../session/view-as.ts'
 import { hasStamps, tableOf } from '../sim/core/members/holding.ts'
-import { useRun } from './use-run.ts'
+import { perObject } from '../sim/core/per-object.ts'
+import { useShownValue } from './use-run.ts'
 
 export interface Capabilities {
   /** Whether the beliefs about every member are recorded. If not, only those about the focus member are. */
@@ -30,6 +32,8 @@ export interface Capabilities {
   readonly hasScenario: boolean
   /** Whether the user can inject faults. False for real logs, which record the past. */
   readonly takesFaults: boolean
+  /** Whether the page may show more than one node knows. False while View as hides the truth. */
+  readonly showsTruth: boolean
 }
 
 const TRACED: Capabilities = {
@@ -42,6 +46,7 @@ const TRACED: Capabilities = {
   hasActualStates: true,
   hasScenario: true,
   takesFaults: true,
+  showsTruth: true,
 }
 const WITHOUT_STAMPS: Capabilities = { ...TRACED, hasStamps: false }
 const TRACED_TABLES: Capabilities = { ...WITHOUT_STAMPS, hasMemberLists: false }
@@ -61,11 +66,18 @@ export function tracedCapabilities(protocol: Run['protocol']): Capabilities {
   return hasStamps(protocol) ? TRACED : WITHOUT_STAMPS
 }
 
-export function capabilitiesOf({ simulation }: SessionHandle): Capabilities {
+const withTruthHidden = perObject(
+  (all: Capabilities): Capabilities => ({ ...all, takesFaults: false, showsTruth: false }),
+)
+
+export function capabilitiesOf(run: SessionHandle): Capabilities {
+  const { simulation } = run
   if (simulation === null) return LOGGED
-  return simulation.kind === 'samples' ? SAMPLED : tracedCapabilities(simulation.protocol)
+  if (simulation.kind === 'samples') return SAMPLED
+  const traced = tracedCapabilities(simulation.protocol)
+  return isTruthHidden(run) ? withTruthHidden(traced) : traced
 }
 
 export function useCapabilities(run: SessionHandle): Capabilities {
-  return useRun(run, () => capabilitiesOf(run))
+  return useShownValue(run, capabilitiesOf)
 }

@@ -1,7 +1,7 @@
 /**
  * The read model: the interface through which views read a cluster's state at the cursor. Each kind of
  * recording has an adapter that implements it: `traced/` for a full trace, `sampled/` for a large cluster's
- * round samples, and `logged/` for a real cluster's logs.
+ * round samples, `logged/` for a real cluster's logs, and `observed/` for what one node of a trace knows.
  */
 
 import type { Pair } from '../session/view-state.ts'
@@ -13,6 +13,7 @@ import type { Capabilities } from './capabilities.ts'
 import type { MemberLists, Merge, MessageRow, RowChanges } from './lists/member-lists.ts'
 import type { Metric, NodePair, Topology } from './presenters/presenter.ts'
 import type { VerdictCheck, WrongVerdict } from './verdicts.ts'
+import type { Viewpoint } from './viewpoint.ts'
 
 /**
  * The real state of a node's process. `absent` means that it has not joined yet. Real logs seldom give the
@@ -128,6 +129,8 @@ export interface Cluster extends Capabilities {
   readonly step: ShownStep | null
   /** Details of the merge, if `step` is a single message that carries list entries; otherwise null. */
   readonly merge: Merge | null
+  /** Defined if the cluster is viewed as one node. All other members' states are then `unknown`. */
+  readonly viewpoint?: Viewpoint
   /** Aggregate figures for a large cluster. Defined only when `hasAllPairs` is false. */
   readonly overview?: Overview
   /**

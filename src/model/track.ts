@@ -2,16 +2,19 @@
  * The timeline's time axis, for any kind of recording. Positions are in the units of `run.controls`: ticks
  * for a simulated run, and ms along the shortened time axis for real logs.
  */
+
 import { useState } from 'react'
 import type { Messages } from '../locales/index.ts'
 import type { Replay } from '../session/incident/replay.ts'
 import type { Run, SessionHandle } from '../session/session.ts'
+import { observerOf } from '../session/view-as.ts'
 import { clockAt, roundOf } from '../sim/core/time/clock.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
 import { lastValue } from './last-value.ts'
 import { axisLabels } from './logged/axis.ts'
 import { loggedClock } from './logged/text.ts'
+import { shownTickOf } from './read.ts'
 import { runTimeBase } from './simulated/actual-state.ts'
 import { furthestTickShown } from './simulated/seen-events.ts'
 import { type AxisLabel, roundLabels, timelineSpan } from './time-scale.ts'
@@ -24,7 +27,7 @@ interface Track {
   readonly label: string
   /** The position at which a challenge's goal is reached, or will be if nothing changes. */
   readonly goal: number | null
-  /** Whether any actions are scheduled. */
+  /** Whether it has lanes of scheduled actions. View as has none, so that revealing the truth does not resize the stage. */
   readonly hasActions: boolean
   /** Describes a position in words. Defaults to the cursor's position. */
   describe(position?: number): string
@@ -53,8 +56,8 @@ export function simulatedTrack(run: Run, { transport, time }: Messages, spanRoun
     span: spanRounds * timeBase.ticksPerRound,
     label: transport.position,
     goal: run.viewState.get().goal,
-    hasActions: run.schedule.activeFaults.length > 0,
-    describe: (tick = run.frame.tick) =>
+    hasActions: run.schedule.activeFaults.length > 0 && observerOf(run) === null,
+    describe: (tick = shownTickOf(run)) =>
       transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase)),
     axis: (width) => roundLabels(spanRounds, width, (round) => time.axisLabel(round, timeBase.roundMs)),
   }
@@ -66,7 +69,8 @@ const SCHEDULE_LOOKAHEAD = 3
 function roundsToShow(run: Run): number {
   const { ticksPerRound } = run.trace
   const horizon = Math.ceil(furthestTickShown(run) / ticksPerRound)
-  const actions = run.schedule.activeFaults.flatMap(({ from, until }) => [from, until])
+  const faults = observerOf(run) === null ? run.schedule.activeFaults : []
+  const actions = faults.flatMap(({ from, until }) => [from, until])
   const scheduled = [run.viewState.get().goal ?? 0, ...actions]
     .map((tick) => tick / ticksPerRound)
     .filter((round) => round < timelineSpan(horizon) * SCHEDULE_LOOKAHEAD)

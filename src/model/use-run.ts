@@ -78,3 +78,9 @@ export function usePlayer<Part>(run: RunHandle, select: (state: PlayerState) => 
 export function useViewState<Part>(run: SessionHandle, select: (viewState: ViewState) => Part): Part {
   return useStore(run.viewState, select)
 }
+
+/** Selects a value that depends on both the run's state and the view state. */
+export function useShownValue<Part>(run: SessionHandle, select: (run: SessionHandle) => Part): Part {
+  useStore(run.store, () => select(run))
+  return useStore(run.viewState, () => select(run))
+}

@@ -42,6 +42,7 @@ import { createCounter, createStore, type Watched } from './store.ts'
 import { watchAccusations } from './topic/accused.ts'
 import { followedIn } from './topic/followed.ts'
 import { topicOf } from './topic/topic.ts'
+import { isTruthHidden, observerOf } from './view-as.ts'
 import { createViewState, type ViewState, type ViewStateStore } from './view-state.ts'
 
 /**
@@ -232,6 +233,15 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const history = withIncidents(parts, createRunHistory(parts))
   const shown = () => {
     const { trace, schedule, protocol } = run
+    const observer = observerOf(parts)
+    if (observer !== null)
+      return {
+        trace,
+        schedule,
+        protocol,
+        topic: { kind: 'observer', member: observer } as const,
+        update: null,
+      }
     const topic = topicOf({ ...run, frame: cursor.frameAtCursor() })
     const { followsFocus } = cursor.store.get()
     return {
@@ -251,7 +261,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
         position: stormPauseAfter(cursor.shownTick, scenario, cursor.recording.trace),
         stopsPrefetch: true,
       }
-    const crash = firstScriptCrash(crashes)
+    const crash = isTruthHidden(parts) ? null : firstScriptCrash(crashes)
     // The debugger shows the selected node's last call.
     return (
       crash && {

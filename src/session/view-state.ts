@@ -199,7 +199,7 @@ const TABLE = {
   beside: field<string | null>({ initial: null, read: readView, stays: true }),
   /** The selected belief: what the selected node believes about a member. */
   pair: field<Pair | null>({ initial: null, read: readPair, stays: false }),
-  /** The node whose member list is shown in place of the actual state, or null. */
+  /** The node that the cluster is viewed as, or null. See `view-as.ts`. */
   observer: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The legend items that are hidden. */
   muted: field<readonly string[]>({ initial: [], read: readHiddenNames, stays: true }),
@@ -236,6 +236,8 @@ const TABLE = {
   accused: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The node whose belief Why explains; null leaves it to the page. See `explainedObserverOf`. */
   explained: field<Explained | null>({ initial: null, read: readExplained, stays: false }),
+  /** Whether View as shows only what the observer can know. */
+  hideTruth: field({ initial: false, read: readSwitch, stays: false }),
 }
 
 type FieldName = keyof typeof TABLE
@@ -329,6 +331,7 @@ function normalize(viewState: ViewState): ViewState {
     beside: isComparing || beside === view ? null : beside,
     compared: compared ?? picture ?? null,
     pair: pair?.observer === selected ? pair : null,
+    hideTruth: viewState.hideTruth && viewState.observer !== null,
   }
 }
 

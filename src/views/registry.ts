@@ -19,12 +19,13 @@ const REASONS = {
   hasAllPairs: 'needsTrace',
   hasTrace: 'needsTrace',
   hasMemberLists: 'needsMembers',
+  showsTruth: 'needsTruth',
 } as const
 
 type Need = keyof typeof REASONS
 
 /** Both runs of a comparison are simulated in full. */
-export const COMPARE_NEEDS: readonly Need[] = ['hasRounds', 'hasTrace']
+export const COMPARE_NEEDS: readonly Need[] = ['hasRounds', 'hasTrace', 'showsTruth']
 
 /** A view renders a run at its cursor. */
 export interface View {
@@ -59,17 +60,39 @@ const Table = lazy(async () => (await import('./table/table-view.tsx')).TableVie
 /** All views. Every one but the first is loaded lazily. */
 export const VIEWS: readonly View[] = [
   { name: 'graph', Component: GraphView, needs: [], legend: 'all', keepMounted: true },
-  { name: 'matrix', Component: Matrix, needs: ['hasMemberLists'], legend: 'beliefs', keepMounted: true },
-  { name: 'space-time', Component: SpaceTime, needs: ['hasAllPairs'], showsHistory: true },
-  { name: 'spread', Component: simulated(Spread), needs: ['hasRounds'], showsHistory: true, scrolls: true },
-  { name: 'code', Component: simulated(Code), needs: ['hasRounds', 'hasTrace'] },
-  { name: 'table', Component: simulated(Table), needs: ['hasRounds', 'hasTrace'], scrolls: true },
+  {
+    name: 'matrix',
+    Component: Matrix,
+    needs: ['hasMemberLists', 'showsTruth'],
+    legend: 'beliefs',
+    keepMounted: true,
+  },
+  { name: 'space-time', Component: SpaceTime, needs: ['hasAllPairs', 'showsTruth'], showsHistory: true },
+  {
+    name: 'spread',
+    Component: simulated(Spread),
+    needs: ['hasRounds', 'showsTruth'],
+    showsHistory: true,
+    scrolls: true,
+  },
+  { name: 'code', Component: simulated(Code), needs: ['hasRounds', 'hasTrace', 'showsTruth'] },
+  {
+    name: 'table',
+    Component: simulated(Table),
+    needs: ['hasRounds', 'hasTrace', 'showsTruth'],
+    scrolls: true,
+  },
 ]
 
 /** The side panel lists the events of the main run only, so a comparison has a view for them. */
 export const COMPARED_VIEWS: readonly View[] = [
   ...VIEWS,
-  { name: 'events', Component: simulated(Events), needs: ['hasRounds', 'hasTrace'], scrolls: true },
+  {
+    name: 'events',
+    Component: simulated(Events),
+    needs: ['hasRounds', 'hasTrace', 'showsTruth'],
+    scrolls: true,
+  },
 ]
 
 /** The values that `view` may have in a file. */

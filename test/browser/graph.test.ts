@@ -133,11 +133,11 @@ test('the opening screen has one prompt, Compare and at most 27 other controls, 
   await expect(page.locator('.graph')).toHaveAttribute('data-level', 'table')
 })
 
-test('the nodes make room for a banner', async ({ page }) => {
+test('the nodes make room for the row of View as', async ({ page }) => {
   await openPage(page, linkTo({ scenario: { nodes: 12, params: OPENING }, tick: 80 }))
   await call(page, 'select', 0)
   await button(page, 'View as n0').click()
-  const banner = page.locator('.banner')
+  const banner = page.locator('.view-as-bar')
   await expect(banner).toBeVisible()
   const room = async () => {
     const { y, height } = await banner.boundingBox()

@@ -36,15 +36,18 @@ test('two views open side by side by keyboard, show the same run, and are stored
   await expect(panel(page, 'table')).toBeInViewport({ ratio: 1 })
   await page.locator('.graph-node').nth(4).click()
   await expect(page.locator('.data-table tbody tr').nth(4)).toHaveAttribute('aria-selected', 'true')
-  await page.keyboard.press('e')
   await (await legendEntry(page, 'Show: alive')).click()
+  await page.keyboard.press('Escape')
+  await call(page, 'select', 4)
+  await page.keyboard.press('e')
+  await page.getByRole('button', { name: 'Reveal the truth' }).click()
 
   const elsewhere = await browser.newContext()
   const other = await elsewhere.newPage()
   await openPage(other, await call(page, 'link'))
   await expect(panel(other, 'graph')).toBeInViewport({ ratio: 1 })
   await expect(other.locator('.data-table tbody tr')).toHaveCount(12)
-  await expect(other.getByRole('region', { name: 'Viewing as n4' })).toBeVisible()
+  await expect(other.getByRole('region', { name: 'View as n4' })).toBeVisible()
   await expect(await legendEntry(other, 'Show: alive')).toHaveAttribute('aria-pressed', 'false')
   await elsewhere.close()
 
@@ -186,32 +189,6 @@ test('the legend hides its entries in the graph and in the matrix', async ({ pag
   await expect.poll(() => paintedIn('matrix', live)).toBe(0)
   await page.keyboard.press('Enter')
   await expect.poll(() => paintedIn('graph', live)).toBeGreaterThan(500)
-})
-
-test('the cluster is shown from one node’s perspective, clearly marked as not the ground truth', async ({
-  page,
-}) => {
-  await openPage(page)
-  await call(page, 'step', 16)
-  await call(page, 'act', { kind: 'kill', node: 3 })
-  await call(page, 'step', 4)
-  await page.locator('.graph-node').nth(5).click()
-  await page.keyboard.press('e')
-  const banner = page.getByRole('region', { name: 'Viewing as n5' })
-  await expect(banner).toContainText('It has yet to detect 1 silent member.')
-  await expect(page.locator('.graph-node').nth(3)).toHaveAccessibleName(
-    /^n3: n5 believes n3 is alive .*; actual state of n3: killed/,
-  )
-  await expect(page.getByRole('button', { name: 'View as n5' })).toHaveAttribute('aria-pressed', 'true')
-  await expect(page.locator('.stage-foot')).toContainText('body: what n5 believes')
-  await call(page, 'step', 40)
-  await expect(banner).toContainText('All its beliefs are correct.')
-  await call(page, 'act', { kind: 'kill', node: 5 })
-  await call(page, 'step', 1)
-  await expect(banner).toContainText('has no beliefs')
-  await banner.getByRole('button', { name: 'Show the actual state' }).click()
-  await expect(banner).toHaveCount(0)
-  await expect(page.locator('.graph-node').nth(3)).toHaveAccessibleName(/^n3, killed .* ago; of the others/)
 })
 
 test('events are filtered by kind and by node, and link to their moment', async ({ page }) => {

@@ -1,6 +1,6 @@
 /** Renders the graph without a page. */
 import { en } from '../../src/locales/en.ts'
-import { readTracedCluster } from '../../src/model/traced/cluster.ts'
+import { readCluster } from '../../src/model/read.ts'
 import { NO_ZOOM } from '../../src/views/graph/layout/projection.ts'
 import { graphScene } from '../../src/views/graph/scene.ts'
 import { sceneInputOf } from '../../src/views/graph/scene-input.ts'
@@ -41,7 +41,7 @@ export async function drawGraph(run, view = {}, t = en, options = {}) {
   const kept = { t, stage: createStage(), viewport: viewportOf(view), ...options }
   for (let fetches = 0; fetches <= run.details.capacity; fetches++) {
     const { version } = run.details
-    const picture = drawCluster(run, readTracedCluster(run, t), kept)
+    const picture = drawCluster(run, readCluster(run, t), kept)
     await run.details.idle()
     if (run.details.version === version) return picture
   }

@@ -3,6 +3,7 @@ import { en as t } from '../../src/locales/en.ts'
 import { wrongVerdict } from '../../src/model/cluster.ts'
 import { timelineMarks } from '../../src/model/event-marks.ts'
 import { readMemberLists } from '../../src/model/lists/rows.ts'
+import { readFacts } from '../../src/model/observed/facts.ts'
 import { eventIcon } from '../../src/model/simulated/event-filter.ts'
 import { describedEvents } from '../../src/model/simulated/seen-events.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
@@ -11,7 +12,6 @@ import { marksOf, publishMarks } from '../../src/views/graph/marks.ts'
 import { flattenScene } from '../../src/views/graph/scene.ts'
 import { legendItems } from '../../src/views/legend/items.ts'
 import { MemberList } from '../../src/views/panel/member-list.tsx'
-import { ObserverBanner } from '../../src/views/panel/observer-banner.tsx'
 import { areasByLevel, drawGraph, labelsAt, SCREENS, textsIn, textsOf } from '../support/graph.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { markupOf } from '../support/page-text/render.tsx'
@@ -59,9 +59,7 @@ test('the wrong verdicts are the false positives that the panel counts', async (
 
 test('a member that is down is undetected or detected, and never judged wrongly', async () => {
   const run = await runAt(70, 1500, [KILL])
-  expect(markupOf(<ObserverBanner run={run} observer={0} />, t)).toContain(
-    'It has yet to detect 1 silent member.',
-  )
+  expect(readFacts(run, 0, t).get(3)).toMatchObject({ state: 'killed', finding: 'unnoticed' })
   for (const tick of [70, 135, 250]) {
     await drawAt(run, tick)
     expect(verdictsIn(run)).toEqual([])
@@ -147,7 +145,9 @@ describe('a paused node that is taken for dead', () => {
     run.viewState.set({ arrange: 'age' })
     expect(alarmMarks(await drawGraph(run))).toEqual([])
     run.viewState.set({ arrange: 'links', observer: 0 })
-    expect(textsOf(labelsAt(await drawGraph(run), 4)).join()).toContain('wrongly stale,actually paused')
+    const viewedAs = await drawGraph(run)
+    expect(textsIn(viewedAs, 'outlines').join()).toMatch(/presumed dead paused since/)
+    expect(viewedAs.input.cluster.caption().text).toBe('n0 is wrong: n4 is paused, not crashed.')
   })
 
   test('is said to be paused by its own label, beside one bubble of eleven nodes', async () => {

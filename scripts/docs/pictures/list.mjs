@@ -58,8 +58,8 @@ export const PICTURES = {
     crop: 'body',
   },
   'view-as': {
-    shows: 'Viewing as n0',
-    run: { scenario: KILLED, tick: 90, observer: 0 },
+    shows: 'n0 cannot tell',
+    run: { scenario: KILLED, tick: 150, observer: 0, hideTruth: true },
   },
   compare: {
     shows: 'a crash is detected sooner',

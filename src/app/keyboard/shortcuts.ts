@@ -2,6 +2,7 @@
 
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { peek, type Run, type Session } from '../../session/session.ts'
+import { isTruthHidden, observerOf } from '../../session/view-as.ts'
 import { err } from '../../sim/core/result.ts'
 import { ZOOM_STEP } from '../../views/graph/use-zoom.ts'
 import { addMoment } from '../lessons/custom/add-moment.ts'
@@ -18,6 +19,7 @@ import {
   togglePresenting,
   toggleSplitView,
 } from '../playground/commands.ts'
+import { breakInSecret } from '../playground/view-as/secret-fault.ts'
 import { addKeyListener, isTypedWithAlt } from './key-listener.ts'
 
 type KeyCommands<Target> = Readonly<Record<string, (run: Target, page: Page) => void>>
@@ -66,7 +68,7 @@ const SIMULATION_COMMANDS: KeyCommands<Run> = {
   a: (_run, page) => addMoment(page),
   e: toggleObserver,
   f: followSelected,
-  x: (_run, page) => page.open({ kind: 'faults', target: 'anything' }),
+  x: breakSomething,
   Delete: killOrRestartSelected,
   Backspace: killOrRestartSelected,
 }
@@ -99,6 +101,12 @@ export function installShortcuts(page: Page): () => void {
       else run.reportError(err('incident-open'))
     }
   })
+}
+
+function breakSomething(run: Run, page: Page): void {
+  const observer = observerOf(run)
+  if (observer !== null && isTruthHidden(run)) void breakInSecret(run, observer)
+  else page.open({ kind: 'faults', target: 'anything' })
 }
 
 function followSelected(run: Run): void {

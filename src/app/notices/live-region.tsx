@@ -2,7 +2,7 @@
 
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { useEventFeed } from '../../model/simulated/event-feed.ts'
-import { useLive, usePlayer } from '../../model/use-run.ts'
+import { useLive, usePlayer, useViewState } from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { Announcement } from '../../ui/announcement.tsx'
 import { clamp } from '../../ui/draw/geometry.ts'
@@ -34,6 +34,10 @@ export function LiveRegion({ run: handle }: RunProps) {
   const prompt = useStore(page.prompt)
   const motion = usePlayer(run, motionOf)
   const report = usePlayer(run, (state) => state.report)
+  const viewpoint = useViewState(
+    run,
+    ({ observer, hideTruth, selected }) => observer !== null && `${observer} ${hideTruth} ${selected}`,
+  )
   const isPlaying = typeof motion !== 'number'
   // The feed and the prompt belong to this tick and scenario, which the run may have left.
   const { tick } = run.frame
@@ -71,7 +75,7 @@ export function LiveRegion({ run: handle }: RunProps) {
     changedAtMs.current = performance.now()
     const timer = setInterval(() => announce() && clearInterval(timer), POLL_MS)
     return () => clearInterval(timer)
-  }, [motion, eventsAtRest, prompt, report])
+  }, [motion, eventsAtRest, prompt, report, viewpoint])
   // A region is read out when it reappears, so it is emptied when another page hides the playground.
   useEffect(() => () => setAnnouncement({ text: '', serial: 0 }), [])
 

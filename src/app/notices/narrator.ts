@@ -1,7 +1,9 @@
 /** Decides what a screen reader is told about a run, given what it has been told already. */
+
 import type { Messages } from '../../locales/index.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
-import { readCluster } from '../../model/read.ts'
+import { readCluster, shownTickOf } from '../../model/read.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { describeFailedSearch, stepAtCursor } from '../../model/simulated/current-step.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
@@ -10,6 +12,7 @@ import { readWhy } from '../../model/why/sentences.ts'
 import type { PlayerState } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
+import { observerOf } from '../../session/view-as.ts'
 import { clockAt, roundOf } from '../../sim/core/time/clock.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
@@ -34,6 +37,7 @@ export function createNarrator(run: Run): (shown: Shown) => string {
   let last = { motion: motionOf(run.player.store.get()), tick: 0, prompt: NO_PROMPT }
   let lastReport = run.player.store.get().report
   const explain = createExplainer(run)
+  const tellAsObserver = createObserverNarrator()
   return ({ feed, tick, prompt, t }) => {
     const motion = motionOf(run.player.store.get())
     const hasStepped = motion !== last.motion && typeof motion === 'number'
@@ -49,18 +53,38 @@ export function createNarrator(run: Run): (shown: Shown) => string {
     const sentences: string[] = []
     if (motion !== last.motion)
       sentences.push(typeof motion === 'number' ? describePosition(run, t) : t.transport.playing[motion])
-    if (!isNewPrompt || !prompt.isNarration) {
+    const observed = observerOf(run) === null ? null : readCluster(run, t)
+    if (observed) sentences.push(tellAsObserver(observed))
+    else if (!isNewPrompt || !prompt.isNarration) {
       const events = hasStepped ? passed.filter((event) => !isInCaption(run, event)) : passed
       sentences.push(describeEvents(feed, events, t))
       if (hasStepped) sentences.push(readCluster(run, t)?.caption().text ?? '', explain(t))
     }
     const { report } = run.player.store.get()
-    if (!hasStepped && report !== lastReport) sentences.push(describeFailedSearch(run, t) ?? '')
+    if (!observed && !hasStepped && report !== lastReport) sentences.push(describeFailedSearch(run, t) ?? '')
     lastReport = report
     if (isNewPrompt || isRepeated) sentences.push(prompt.text)
     if (isNewPrompt || isRepeated || prompt.action !== last.prompt.action) sentences.push(prompt.action)
     last = { motion, tick, prompt }
     return sentences.filter(Boolean).join(' ')
+  }
+}
+
+/**
+ * Creates a function that returns the caption of View as, and the line below it if that is new. During playback it
+ * returns '' until the observer changes a belief.
+ */
+function createObserverNarrator(): (cluster: Cluster) => string {
+  let last = { beliefs: '', hint: '' }
+  return ({ order, focus, belief, motion, caption, viewpoint }) => {
+    const now = {
+      beliefs: order.map((member) => belief(focus, member)).join(),
+      hint: viewpoint?.hint() ?? '',
+    }
+    if (motion === 'playing' && now.beliefs === last.beliefs) return ''
+    const hint = now.hint === last.hint ? [] : [now.hint]
+    last = now
+    return [caption().text, ...hint].join(' ')
   }
 }
 
@@ -86,7 +110,7 @@ function createExplainer(run: Run): (t: Messages) => string {
 
 export function describePosition(run: Run, t: Messages): string {
   const timeBase = runTimeBase(run)
-  const { tick } = run.frame
+  const tick = shownTickOf(run)
   return t.happened.joined([t.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))])
 }
 

@@ -1,6 +1,7 @@
 /** The notices above the views: errors, worker crashes and custom scripts. */
 
 import { useState } from 'react'
+import { useCapabilities } from '../../model/capabilities.ts'
 import { describeFailedSearch } from '../../model/simulated/current-step.ts'
 import { useLiveValue, useRun, useViewState } from '../../model/use-run.ts'
 import { runsOriginalRule } from '../../session/script/original-rule.ts'
@@ -20,6 +21,7 @@ export function Notices({ run }: SessionProps) {
   const t = useMessages()
   const { error, status, failure, question, crashes } = useStore(run.store)
   const crash = crashes.findLast(({ recurs }) => !recurs)
+  const { showsTruth } = useCapabilities(run)
   const isStorm = error?.code === 'message-storm'
   return (
     <>
@@ -29,7 +31,7 @@ export function Notices({ run }: SessionProps) {
         </div>
       )}
       <div className="notices-stack">
-        {run.simulation && <ScriptNotice run={run.simulation} isHidden={isStorm} />}
+        {run.simulation && <ScriptNotice run={run.simulation} isHidden={isStorm || !showsTruth} />}
         {run.simulation && <SearchNotice run={run.simulation} />}
         {question && <MemoryNotice question={question} />}
         {failure && run.simulation && <FailureNotice run={run.simulation} failure={failure} />}

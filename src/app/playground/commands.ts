@@ -4,6 +4,7 @@ import { capabilitiesOf } from '../../model/capabilities.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { SkipUnit } from '../../session/player/controls.ts'
 import type { Run, RunHandle, Session, SessionHandle } from '../../session/session.ts'
+import { observerOf, refusesForSecrecy, viewAs } from '../../session/view-as.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { isCall } from '../../sim/core/actions/chosen-calls.ts'
 import { tableOf } from '../../sim/core/members/holding.ts'
@@ -59,6 +60,7 @@ export function toggleSplitView(run: SessionHandle): void {
 
 /** Kills a node that is up, or restarts one that is down. */
 export function killOrRestart(run: Run, node: number): void {
+  if (refusesForSecrecy(run)) return
   void run.inject({ kind: faultContextOf(run).truths[node] === 'down' ? 'restart' : 'kill', node })
 }
 
@@ -72,7 +74,7 @@ export function addNode(run: Run): void {
 
 /** Follows a member's next stamp, or stops following that member. */
 export function toggleFollow(run: Run, member: number): void {
-  if (!capabilitiesOf(run).hasStamps) return
+  if (!capabilitiesOf(run).hasStamps || observerOf(run) !== null) return
   const followed = run.viewState.get().followed?.member === member
   void whenOpen(run, () =>
     run.viewState.dispatch({
@@ -110,9 +112,9 @@ export function showNextView(run: Session): void {
   showView(run.viewState, viewAfter(shownView(supportedViews(run)).name, capabilitiesOf(run)))
 }
 
-/** Toggles between the selected node's view of the cluster and the actual state. */
+/** Views the cluster as the selected node, or shows all nodes again. */
 export function toggleObserver(run: Run): void {
   if (tableOf(run.protocol)) return
   const { observer, selected } = run.viewState.get()
-  run.viewState.set({ observer: observer === selected ? null : selected })
+  viewAs(run, observer === null ? selected : null)
 }

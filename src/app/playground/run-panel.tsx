@@ -42,7 +42,7 @@ const OriginalPanel = lazy(async () => (await import('./original-panel.tsx')).Or
   prefetch: false,
 })
 const ComparisonPanel = lazy(async () => (await import('./comparison/comparison-panel.tsx')).ComparisonPanel)
-const PlaylistEditor = lazy(
+export const PlaylistEditor = lazy(
   async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,
 )
 

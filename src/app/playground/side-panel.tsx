@@ -1,14 +1,20 @@
 /** The side panel, which shows a lesson, the selected node or the cluster. */
 import './side-panel.css'
 import { type ReactElement, useEffect, useState } from 'react'
-import { useShown, useViewState } from '../../model/use-run.ts'
+import { useShown, useShownValue, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { observerOf } from '../../session/view-as.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { useComparing } from '../../views/compare/compare-button.tsx'
 import { lazy } from '../../views/lazy.tsx'
+import { usePage } from '../page.ts'
+import { PLAYLIST } from '../route.ts'
 import { RepeatOffer } from './controls/repeat-offer.tsx'
 import { TradeOffFigures } from './controls/trade-off-figures.tsx'
-import { RunPanel } from './run-panel.tsx'
+import { PlaylistEditor, RunPanel } from './run-panel.tsx'
+import { ViewAsPanel } from './view-as/view-as-panel.tsx'
 
 const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)
 const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
@@ -23,6 +29,9 @@ export function SidePanel({ run, lesson }: Props) {
   const { panel } = useMessages()
   const [isExpanded, setExpanded] = useState(false)
   const { replay, simulation } = useShown(run)
+  const isComparing = useComparing(run)
+  const isViewedAs = useShownValue(run, observerOf) !== null && !isComparing
+  const isEditingPlaylist = useStore(usePage().route, ({ at }) => at === PLAYLIST)
   // After an import the findings matter most, and the collapsed sheet has no room for them.
   const hasFindings = replay !== null && lesson === null
   useEffect(() => setExpanded(hasFindings), [hasFindings])
@@ -44,11 +53,17 @@ export function SidePanel({ run, lesson }: Props) {
       </button>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <section className="panel" tabIndex={0} aria-label={panel.label}>
-        {lesson !== null && simulation && <TradeOffFigures run={simulation} isInLesson />}
+        {lesson !== null && simulation && !isViewedAs && <TradeOffFigures run={simulation} isInLesson />}
         {lesson}
         {lesson !== null && replay && <ReplayEvents run={run} replay={replay} />}
         {hasFindings && <ReplayPanel run={run} replay={replay} />}
-        {lesson === null && simulation && <RunPanel run={simulation} isExpanded={isExpanded} />}
+        {simulation && isViewedAs && <ViewAsPanel run={simulation} />}
+        {lesson === null && simulation && isViewedAs && isEditingPlaylist && (
+          <PlaylistEditor run={simulation} />
+        )}
+        {lesson === null && simulation && !isViewedAs && (
+          <RunPanel run={simulation} isExpanded={isExpanded} />
+        )}
       </section>
       <div className="offer-place" role="status">
         {simulation && <RepeatOffer run={simulation} place="panel" />}

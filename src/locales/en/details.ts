@@ -3,25 +3,6 @@ import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const enNode = ({ number, plural }: Format) => ({
-  observer: {
-    see: (node: number): string => `View as ${nodeName(node)}`,
-    seeTitle: 'Show the cluster as this node sees it (E)',
-    heading: (node: number): string => `Viewing as ${nodeName(node)}`,
-    text: 'The other nodes are drawn as it believes them to be.',
-    ended: 'This process has ended and has no beliefs.',
-    /** `undetected` counts the members that are down or paused, and that it lists as alive. */
-    mistaken: (wrong: number, undetected: number): string => {
-      const sentences = []
-      if (wrong > 0)
-        sentences.push(`It is wrong about ${number(wrong)} ${plural(wrong, 'member', 'members')}.`)
-      if (undetected > 0)
-        sentences.push(
-          `It has yet to detect ${number(undetected)} silent ${plural(undetected, 'member', 'members')}.`,
-        )
-      return sentences.join(' ') || 'All its beliefs are correct.'
-    },
-    stop: 'Show the actual state',
-  },
   node: {
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',

@@ -126,6 +126,9 @@ export const enErrors = (
       `The page keeps at most ${figure(maximum)} branches. Save the run as a file, then reload the page to start again.`,
     'needs-trace': () =>
       'This needs a record of every message, which the page keeps for up to 256 nodes. Choose fewer nodes in the settings.',
+    'truth-hidden': () => 'That would show more than this node can know. Reveal the truth first.',
+    'nothing-to-break': () =>
+      'Every other member is broken already. Undo a fault, or reveal the truth and end one.',
     'incident-open': () =>
       'The page is replaying a real cluster’s logs, and this needs a simulation. Close the logs to return to your run.',
     'frame-too-large': ({ pairs }) =>

@@ -36,7 +36,7 @@ export const enHelp = {
     ends: 'to the start, to the end of the run so far',
     reset: 'rewind to round 0; faults and settings stay',
     views: 'next view; second view beside it',
-    observe: 'view the cluster as the selected node',
+    observe: 'show only what the selected node knows, or all nodes again',
     zoom: 'zoom the graph in or out; on a node, the arrow keys go to the next or previous one, and Enter selects it',
     speed: 'faster, slower',
     prompt:

@@ -36,13 +36,6 @@ export const enPicture = (format: Format) => ({
   threshold: (value: string): string => `threshold φ ${value}`,
   incarnation: (state: string, incarnation: string): string => `${state} #${incarnation}`,
   round: (round: number): string => `after ${format.number(round)} rounds`,
-  /** By actual state, where an observer is wrong about it. */
-  actually: {
-    running: 'actually up',
-    paused: 'actually paused',
-    killed: 'actually down',
-    left: 'has left',
-  } as Readonly<Record<string, string>>,
   shades: {
     timestamp: (node: number): string =>
       `The more purple a node, the newer its timestamp for ${nodeName(node)}.`,

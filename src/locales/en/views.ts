@@ -40,6 +40,7 @@ export const enViews = {
   needsMembers: (view: string): string => `${view} needs member lists, and this protocol keeps none.`,
   needsTrace: (view: string): string =>
     `${view} needs every message and member list, which are recorded only for clusters of up to 256 nodes.`,
+  needsTruth: (view: string): string => `${view} shows more than one node can know. Reveal the truth first.`,
   needsSimulation: (view: string): string => `${view} needs a simulation. Logs record too little for it.`,
   believes: enBelieves,
   events: {
@@ -58,9 +59,6 @@ export const enViews = {
   filter: {
     title: 'Select an entry to hide or show it',
     show: 'Show:',
-  },
-  observer: {
-    body: (node: number): string => `body: what ${nodeName(node)} believes`,
   },
   nobody: 'No node is up.',
 }

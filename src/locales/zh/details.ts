@@ -5,20 +5,6 @@ import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
-  observer: {
-    see: (node) => `切换到 ${nodeName(node)} 的视角`,
-    seeTitle: '显示该节点看到的集群（E）',
-    heading: (node) => `${nodeName(node)} 的视角`,
-    text: '其他节点按它的判断显示。',
-    ended: '该进程已结束，没有任何判断。',
-    mistaken: (wrong, undetected) => {
-      const sentences = []
-      if (wrong > 0) sentences.push(`它对 ${number(wrong)} 个成员的判断有误。`)
-      if (undetected > 0) sentences.push(`它尚未检测到 ${number(undetected)} 个没有响应的成员。`)
-      return sentences.join('') || '它的判断全部正确。'
-    },
-    stop: '显示实际状态',
-  },
   node: {
     actions: (node) => `对 ${nodeName(node)} 的操作`,
     more: '更多',

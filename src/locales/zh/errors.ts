@@ -117,6 +117,8 @@ export const zhErrors = (
       `页面最多保留 ${figure(maximum)} 个分支。请将运行保存为文件，然后刷新页面重新开始。`,
     'needs-trace': () =>
       '此功能需要每条消息的记录，而页面只为不超过 256 个节点的集群保留这种记录。请在设置中减少节点数。',
+    'truth-hidden': () => '这会显示该节点无法知道的信息。请先揭晓真相。',
+    'nothing-to-break': () => '其他成员都已有故障。请撤销一个故障，或揭晓真相后结束一个故障。',
     'incident-open': () => '页面正在回放真实集群的日志，而此功能需要模拟运行。关闭日志即可回到你的运行。',
     'frame-too-large': ({ pairs }) =>
       `此集群的完整帧有 ${figure(pairs)} 项。请只取一行或一列：frame({ observer: 0 }) 或 frame({ subject: 0 })。`,

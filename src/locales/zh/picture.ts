@@ -35,7 +35,6 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   threshold: (value) => `阈值 φ ${value}`,
   incarnation: (state, incarnation) => `${state} #${incarnation}`,
   round: (round) => `${format.number(round)} 轮后`,
-  actually: { running: '实际在运行', paused: '实际已暂停', killed: '实际已宕机', left: '实际已离开' },
   shades: {
     timestamp: (node) => `节点的紫色越深，它记录的 ${nodeName(node)} 时间戳越新。`,
     counter: (node) => `节点的紫色越深，它记录的 ${nodeName(node)} 条目越新。`,

@@ -36,6 +36,7 @@ export const zhViews: typeof enViews = {
   endPresenting: '退出演示（P）',
   needsMembers: (view) => `“${view}”需要成员列表，而此协议不维护成员列表。`,
   needsTrace: (view) => `“${view}”需要每条消息和全部成员列表，只有不超过 256 个节点的集群才会记录这些内容。`,
+  needsTruth: (view) => `“${view}”会显示单个节点无法知道的信息。请先揭晓真相。`,
   needsSimulation: (view) => `“${view}”需要模拟运行，日志记录的内容不足以显示它。`,
   believes: zhBelieves,
   events: {
@@ -51,9 +52,6 @@ export const zhViews: typeof enViews = {
   filter: {
     title: '选择图例项可隐藏或显示对应内容',
     show: '显示：',
-  },
-  observer: {
-    body: (node) => `圆心：${nodeName(node)} 的判断`,
   },
   nobody: '没有运行中的节点。',
 }

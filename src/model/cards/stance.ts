@@ -22,7 +22,7 @@ type Entries = Pick<Cluster, 'belief' | 'left' | 'checkVerdict'>
 
 const WORST_FIRST: readonly StanceKind[] = ['failed', 'suspect', 'alive', 'unknown']
 
-function kindOf(belief: number): StanceKind {
+export function stanceKindOf(belief: number): StanceKind {
   if (isFailed(belief)) return 'failed'
   if (belief === SUSPECT) return 'suspect'
   return belief === LIVE ? 'alive' : 'unknown'
@@ -53,7 +53,7 @@ function subjectsOf(
   const beyond = (side !== undefined && beyondOf(cluster).get(side)) || []
   let [worst, members] = [WORST_FIRST.length, [cluster.focus]]
   for (const other of beyond) {
-    const rank = WORST_FIRST.indexOf(kindOf(entries.belief(node, other)))
+    const rank = WORST_FIRST.indexOf(stanceKindOf(entries.belief(node, other)))
     if (rank < worst) [worst, members] = [rank, [other]]
     else if (rank === worst) members.push(other)
   }
@@ -71,7 +71,7 @@ export function stanceOf(cluster: Cluster, node: number, entries: Entries = clus
   const isWrong = entries.checkVerdict(node, member, belief) !== null
   return {
     node,
-    kind: kindOf(belief),
+    kind: stanceKindOf(belief),
     isPartial,
     member,
     belief,

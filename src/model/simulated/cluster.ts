@@ -64,13 +64,16 @@ export function simulatedParts(run: Run, t: Messages) {
   }
 }
 
-function motionOf({ player, shownTick }: Run): Cluster['motion'] {
+export function motionOf({ player, shownTick }: Run): Cluster['motion'] {
   const { playing, cursorTick } = player.store.get()
   if (playing) return 'playing'
   return cursorTick === shownTick ? 'still' : 'stepping'
 }
 
-function actualState({ up, frozen, reason }: Frame, node: number): ActualState {
+export function actualState(
+  { up, frozen, reason }: Frame,
+  node: number,
+): Exclude<ActualState, 'logged' | 'unknown'> {
   if (up[node] === 1) return frozen[node] === 1 ? 'paused' : 'running'
   if (reason[node] === NOT_YET) return 'absent'
   return reason[node] === LEFT ? 'left' : 'killed'

@@ -8,6 +8,7 @@ import { subjectAt } from '../../session/steps/filter.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { type Step, stepAt } from '../../session/steps/steps.ts'
 import { topicOf } from '../../session/topic/topic.ts'
+import { observerOf } from '../../session/view-as.ts'
 import { isSteppingMessages } from '../lists/merge.ts'
 
 /** Returns the step that ends at the cursor; null unless the cursor got there by single-stepping. */
@@ -41,7 +42,8 @@ export function describeFailedSearch(run: Run, { steps }: Messages): string | nu
   if (report === null || report.outcome === 'found') return null
   if (report.outcome === 'no-event') return steps.noEvent(report.rounds)
   const topic = topicOf(run)
-  const subject = run.player.store.get().followsFocus && subjectAt(run, topic, run.frame)
+  const subject =
+    observerOf(run) === null && run.player.store.get().followsFocus && subjectAt(run, topic, run.frame)
   if (!subject) return steps.noStep.any(report.rounds)
   return [
     steps.noStep[subject === 'relay' ? 'any' : subject](report.rounds, topic.member),

@@ -143,14 +143,11 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   }
 }
 
-/** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */
+/** Describes a node's actual state and the others' beliefs about it. */
 function describeNode(run: Run, lists: MemberLists, node: number, t: Messages): string {
-  const { observer } = run.viewState.get()
   const name = nodeName(node)
   // An open tooltip may still refer to a node of the previous, larger cluster.
   if (node >= run.frame.nodes) return name
-  if (observer !== null && node !== observer)
-    return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
   const beliefCounts = beliefCountsOf(presenterFor(run.protocol).frameOf(run), node)
   const sentences = beliefsShown(run.protocol).flatMap((belief) => {
     const count = beliefCounts[belief] as number

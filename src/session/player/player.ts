@@ -154,6 +154,7 @@ export function createPlayer(
     const source = shown()
     const { topic, update } = source
     const stepSearch = { cursor, source, topic, isWanted }
+    if (topic?.kind === 'observer') return (direction < 0 ? previousStep : nextStep)(stepSearch)
     const delivery = update && (await nextDelivery(cursor, update, direction, isWanted))
     if (!isWanted()) return null
     if (direction < 0) return delivery ?? previousStep(stepSearch)
@@ -199,6 +200,9 @@ export function createPlayer(
     },
     skip(direction, unit) {
       if (unit === 'message') return player.stepMessage(direction)
+      // The events are the whole cluster's.
+      if (unit === 'event' && shown().topic?.kind === 'observer' && viewState.get().hideTruth)
+        return onError({ code: 'truth-hidden', values: {} })
       if (unit === 'event') return direction > 0 ? player.runToEvent() : player.backToEvent()
       return direction > 0 ? player.nextRound() : step(-1)
     },

@@ -30,6 +30,7 @@ export function createFilter(
   { happenings, probes }: RoundHappenings,
 ): (happening: Happening) => Grouping | null {
   if (topic === null) return groupingOfAll
+  if (topic.kind === 'observer') return (happening) => (isKnownTo(topic.member, happening) ? ALONE : null)
   const watch = watchMember(start, topic.member)
   const contacts = firstContacts(start, topic.member, happenings)
   const beliefs = start.beliefs.slice()
@@ -46,6 +47,12 @@ export function createFilter(
     if (subject !== 'member' || contacts.has(happening)) return groupingOfAll(happening)
     return groupingAbout({ watch, probes, ticksPerRound: source.trace.ticksPerRound }, happening)
   }
+}
+
+/** Whether a node reads a message, changes a belief or sends. It never learns of a message that is lost or waiting. */
+function isKnownTo(observer: number, { node, kind, changes, sends }: Happening): boolean {
+  if (node !== observer || kind === 'drop' || kind === 'wait') return false
+  return kind === 'deliver' || changes.length > 0 || sends().length > 0
 }
 
 type Subject = 'member' | 'network' | 'relay' | null

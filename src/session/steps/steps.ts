@@ -62,7 +62,9 @@ export function topicAbout(member: number | undefined): Topic | null {
 function scriptWakeAt(source: StepSource, round: number, position: number): Step | null {
   if (!source.schedule.scenario.code || !source.trace.holds(round)) return null
   const wake = actsOf(source.trace, round).find(({ kind, after }) => kind === 'wake' && after === position)
-  return wake ? { before: wake.before, after: wake.after, happenings: [{ ...wake, retries: [] }] } : null
+  return wake
+    ? { before: wake.before, after: wake.after, happenings: [{ ...wake, retries: [], sends: () => [] }] }
+    : null
 }
 
 /** The tick in which an observer changed its belief about a node. If either is left out, any will do. */
@@ -117,7 +119,7 @@ function readSteps(source: StepSource, round: number, topic: Topic | null): Step
   let latest: Group | null = null
   for (const happening of ofRound.happenings) {
     // Only a failure detector's timers reach verdicts. The other protocols' stories are in their messages.
-    if (!isMessage(happening) && !detectsFailures(source.protocol)) continue
+    if (!isMessage(happening) && !detectsFailures(source.protocol) && topic?.kind !== 'observer') continue
     const grouping = groupingOf(happening)
     if (grouping === null) continue
     // A group is shown at its end, which must not come after a step that answers it.

@@ -11,8 +11,11 @@ import { type FollowedSource, followedIn } from './followed.ts'
 import { explicitMember, type TopicKind, type TopicState } from './topic-reducer.ts'
 
 export interface Topic {
-  /** `update` while one is followed, or else what the latest action concerned. `run` if there was none. */
-  readonly kind: 'update' | TopicKind | 'run'
+  /**
+   * `update` while one is followed, or else what the latest action concerned. `run` if there was none. Under
+   * View as, the steps have the topic `observer`, whose member is that node.
+   */
+  readonly kind: 'update' | TopicKind | 'run' | 'observer'
   /** The focus member, whose entry is highlighted in every list. */
   readonly member: number
 }

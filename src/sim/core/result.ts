@@ -58,6 +58,8 @@ export type InputErrorCode =
   | 'no-cluster'
   | 'needs-trace'
   | 'incident-open'
+  | 'truth-hidden'
+  | 'nothing-to-break'
   | 'frame-too-large'
   | 'too-large-for-protocol'
   | 'too-large-for-script'

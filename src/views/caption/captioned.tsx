@@ -6,10 +6,18 @@ import { useCapabilities } from '../../model/capabilities.ts'
 import { captionOf } from '../../model/caption/rules.ts'
 import { useCluster } from '../../model/read.ts'
 import { stepAtCursor } from '../../model/simulated/current-step.ts'
-import { useLive, useLiveValue, usePlayer, useShown, useViewState } from '../../model/use-run.ts'
+import {
+  useLive,
+  useLiveValue,
+  usePlayer,
+  useShown,
+  useShownValue,
+  useViewState,
+} from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { replyTo } from '../../session/steps/reply.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
+import { observerOf } from '../../session/view-as.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -77,11 +85,11 @@ function KeyRow({ run }: SessionProps) {
   const t = useMessages()
   const cluster = useCluster(run)
   if (!cluster || !hasKeyRow(cluster)) return null
-  const { arrange, observer } = run.viewState.get()
+  const { arrange } = run.viewState.get()
   return (
     <div className="key-row" data-hold>
       <p>
-        <WholeWords>{observer === null ? keyRow(cluster, arrange, t) : ''}</WholeWords>
+        <WholeWords>{keyRow(cluster, arrange, t)}</WholeWords>
       </p>
     </div>
   )
@@ -126,7 +134,9 @@ function ReplyButton({ run: handle }: RunProps) {
   const run = useLive(handle)
   const { showReply } = useMessages().steps
   const isHeld = usePlayer(run, ({ cursorTick, lastTick }) => cursorTick >= lastTick)
-  const step = useCapabilities(run).hasTrace && !isHeld ? stepAtCursor(run) : null
+  // A node cannot know that a reply is coming.
+  const isViewedAs = useShownValue(run, observerOf) !== null
+  const step = useCapabilities(run).hasTrace && !isHeld && !isViewedAs ? stepAtCursor(run) : null
   const reply = step && replyTo(run, step)
   if (!reply) return null
   return (

@@ -11,8 +11,8 @@ import { whyUnsupported } from '../registry.ts'
 
 /** Whether the page shows a comparison, which needs the full trace. */
 export function useComparing(run: SessionHandle): boolean {
-  const { hasTrace } = useCapabilities(run)
-  return useViewState(run, ({ view }) => view === COMPARE) && hasTrace
+  const { hasTrace, showsTruth } = useCapabilities(run)
+  return useViewState(run, ({ view }) => view === COMPARE) && hasTrace && showsTruth
 }
 
 /** Discards the comparison run, if any, and shows the run alone. Undo brings the comparison back. */

@@ -15,6 +15,7 @@ function hasSuspicionTree({ lists, size, spread }: Cluster): boolean {
 
 export function layoutFor(cluster: Cluster, arrange: Arrangement): LayoutName {
   const { hasAllPairs, spread, size, topology } = cluster
+  if (cluster.viewpoint) return 'links'
   if (arrange === 'age' || !hasAllPairs) return 'age'
   if (arrange === 'tree' && hasSuspicionTree(cluster)) return 'tree'
   if (arrange === 'always-links' || !spread) return 'links'

@@ -96,6 +96,8 @@ export function listFormats(
     priority: cluster.hasShortNames ? order : [...first, ...order.filter((node) => !first.includes(node))],
     failed: order.filter((node) => layout.outliers?.has(node) && lists?.frame.up[node] !== 1),
   }
+  // The observer's list is in the side panel.
+  if (cluster.viewpoint) return { ...options, lists: [], failed: [] }
   // The tree and dial layouts show only one entry per node, because their nodes move too often for whole
   // lists.
   if (lists === null || layoutName !== 'links') return options

@@ -40,16 +40,18 @@ export const marksOf = perObject((_: Session) =>
  */
 export function publishMarks(run: Session, input: SceneInput): void {
   const old = marksOf(run).get().names
-  const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
+  const names = new Set([
+    ...(input.cluster.motion === 'still' || input.cluster.viewpoint ? [] : (old ?? [])),
+    ...marksIn(input),
+  ])
   if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })
   marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasWholeMerge: showsWholeMerge(input) })
 }
 
-function showsWholeLists({ cluster: { lists }, sizes, formats, observer, viewport }: SceneInput): boolean {
+function showsWholeLists({ cluster: { lists }, sizes, formats, viewport }: SceneInput): boolean {
   const table = sizes?.table
   // Some tables may be missing: off screen after zooming in, or omitted for lack of space.
-  if (!lists || lists.table || !table || observer !== null || formats.omits || viewport.zoom.k > 1)
-    return false
+  if (!lists || lists.table || !table || formats.omits || viewport.zoom.k > 1) return false
   const hasAllColumns = !table.isCompact || lists.headings.detail === null
   return (
     hasAllColumns && table.lines >= Math.min(lists.members.length, lists.capacity ?? Number.POSITIVE_INFINITY)
@@ -86,18 +88,18 @@ function showsBeliefs(input: SceneInput): boolean {
  * Returns the legend names of the belief labels that the nodes show, and whether any shown entry has a timer.
  */
 function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; readonly hasTimer: boolean } {
-  const { cluster, level, observer } = input
+  const { cluster, level } = input
   const entries = { labels: new Set<string>(), hasTimer: false }
   const isCovered = cluster.spread !== null && level !== 'table'
   if (!showsBeliefs(input) || !cluster.detectsFailures || isCovered) return entries
-  if (level !== 'table' && observer === null) {
+  if (level !== 'table') {
     // Only a body on the dial marks a belief as wrong. A card or a bubble shows the belief without that mark.
     const marksWrong = showsBeliefsOnBodies(input) && !input.speech
     for (const { belief, isWrong } of accusersOf(cluster))
       entries.labels.add(markOf(belief, isWrong && marksWrong))
     return entries
   }
-  for (const node of observer === null ? cluster.order.filter(cluster.observes) : [observer])
+  for (const node of cluster.order.filter(cluster.observes))
     for (const member of cluster.order) {
       const belief = cluster.belief(node, member)
       entries.hasTimer ||= cluster.left(node, member) !== null
@@ -111,6 +113,8 @@ function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; r
 /** Returns the names of the legend items that appear in the picture. */
 function marksIn(input: SceneInput): string[] {
   const { cluster, level, messages, calls, kinds, speech, path } = input
+  // Its other marks have their words beside them.
+  if (cluster.viewpoint) return cluster.kindsInUse.map(({ name }) => mutedMessage(name))
   const hasUsefulCalls = input.isThinned && calls.some(({ isSeedRetry }) => !isSeedRetry)
   const { deliveries = [], probe = [], lost = [] } = input.news ?? {}
   const hops = [...deliveries, ...probe, ...lost, ...path]
@@ -140,10 +144,8 @@ function marksIn(input: SceneInput): string[] {
     ring: rings.length > 0,
     bubbles: speech !== undefined,
     signs: speech?.form === 'signs',
-    cards:
-      (speech ?? input.sizes?.card) !== undefined && input.observer === null && !showsBeliefsOnBodies(input),
+    cards: (speech ?? input.sizes?.card) !== undefined && !showsBeliefsOnBodies(input),
     entry: showsBeliefs(input) && cluster.detectsFailures,
-    body: true,
     'told now': latest.length > 0,
     told: earlier.length > 0,
     reply: [...latest, ...earlier].some(([, to]) => spread?.isByReply(to)),
@@ -179,10 +181,7 @@ function marksIn(input: SceneInput): string[] {
     ...entries.labels,
     ...hops.flatMap(({ content, isLost }) => (isLost ? [] : `told ${content}`)),
     ...rings.map(({ belief, isWrong }) => markOf(belief, isWrong)),
-    // When the cluster is viewed as one observer, only that node shows its actual state.
-    ...[...(input.observer === null ? states : [cluster.state(input.observer)])].flatMap(
-      (each) => STATE_MARKS[each] ?? [],
-    ),
+    ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)
       .flatMap(({ icon }) => (icon ? `state ${icon}` : [])),

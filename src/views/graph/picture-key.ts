@@ -48,10 +48,11 @@ function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readon
 }
 
 /** Returns the protocol's rule if the topic is a failure or an accusation, and otherwise an empty string. */
-export function ruleOf(
-  { isFocusInTrouble, spread, topicSides, network, focusEntries }: Cluster,
+function ruleOf(
+  { isFocusInTrouble, spread, topicSides, network, focusEntries, viewpoint }: Cluster,
   t: Messages,
 ): string {
+  if (viewpoint) return viewpoint.hint()
   const rule = isFocusInTrouble && !spread ? focusEntries?.explanation : undefined
   return rule && topicSides && network.sides ? t.sentences.rules.partition : (rule ?? '')
 }
@@ -69,14 +70,14 @@ export function linesBelowCaption(
   const rule = ruleOf(cluster, t)
   // While bubbles are shown, past messages replace the calls that the key describes, so show the rule
   // instead.
-  if (hasKeyRow(cluster) || (hasBubbles && rule)) return [rule]
+  if (cluster.viewpoint || hasKeyRow(cluster) || (hasBubbles && rule)) return [rule]
   const key = pictureKey(cluster, arrange, t)
   return key[0] === '' ? [rule] : key
 }
 
 /** Whether the key has its own row on the stage. A large cluster has no tables, so its picture needs the key. */
-export function hasKeyRow({ size, hasRounds }: Cluster): boolean {
-  return hasRounds && size > MAX_FULLY_LINKED
+export function hasKeyRow({ size, hasRounds, viewpoint }: Cluster): boolean {
+  return hasRounds && !viewpoint && size > MAX_FULLY_LINKED
 }
 
 /** Returns the text of the key's own row (see `hasKeyRow`). */

@@ -73,8 +73,6 @@ export interface SceneContext {
 export interface SceneInput extends Staging, SceneContext {
   readonly cluster: Cluster
   readonly muted: Muted
-  /** The node whose beliefs are shown instead of the actual states, if the user chose one. */
-  readonly observer: number | null
   /** The member of the observer–member pair that the user has selected, for example in the matrix. */
   readonly selectedSubject: number | null
   readonly messages: readonly Drawn<ShownMessage>[]
@@ -114,13 +112,13 @@ export function sceneInputOf(
   context: SceneContext,
 ): SceneInput {
   const cluster = clusterDuring(current, staging.progress.step)
-  const { observer, pair } = run.viewState.get()
+  const { pair } = run.viewState.get()
   const muted = mutedOf(cluster.muted, cluster.messageKinds)
   const arrows = arrowsOf(cluster.messageKinds, cluster.kindsInUse)
   const hasMembers = cluster.lists !== null && !cluster.lists.table
   const { motion, spread, step } = cluster
   const isRoundOver = isBetweenRounds(cluster)
-  const news = showsNews(cluster, staging, observer) ? shownNews(cluster, staging, muted) : null
+  const news = showsNews(cluster, staging) ? shownNews(cluster, staging, muted) : null
   // A comparison has no path, because its two pictures leave no space for the sentences that explain one.
   const hasPath = news !== null && staging.layoutName !== 'tree' && !context.compared
   const wanted = hasPath ? (cluster.explained?.() ?? null) : null
@@ -188,7 +186,6 @@ export function sceneInputOf(
     pointed: isLinkGone ? null : pointed,
     cluster,
     muted,
-    observer: hasMembers ? ifDrawn(observer) : null,
     selectedSubject: hasMembers ? ifDrawn(pair?.subject) : null,
     messages: step ? [] : shown(cluster.messages().filter(isMessageShown)).map(tinted),
     calls:
@@ -214,15 +211,13 @@ export function sceneInputOf(
  * Whether to draw the past messages that led to the nodes' beliefs. The tree layout always does, because
  * those messages are its edges.
  */
-function showsNews(cluster: Cluster, { layoutName, level }: Staging, observer: number | null): boolean {
+function showsNews(cluster: Cluster, { layoutName, level }: Staging): boolean {
   const { news, spread, motion, step, isFocusInTrouble, topicSides, network } = cluster
   if (!news || spread || layoutName === 'age') return false
   if (layoutName === 'tree') return true
   // After a partition has healed, keep the calls, because only they show how the sides can reconnect.
   const isHealed = topicSides !== undefined && network.sides === null
-  return (
-    isFocusInTrouble && motion === 'still' && !step && level !== 'table' && observer === null && !isHealed
-  )
+  return isFocusInTrouble && motion === 'still' && !step && level !== 'table' && !isHealed
 }
 
 function shownNews(cluster: Cluster, { layoutName }: Staging, muted: Muted): News {
@@ -265,8 +260,8 @@ export function showsEntries({ cluster, level, speech }: SceneInput): boolean {
  * or tree layout.
  */
 export function showsBeliefsOnBodies(input: SceneInput): boolean {
-  const { cluster, layoutName, observer } = input
-  return isCrowded(cluster) && layoutName !== 'links' && observer === null && !showsEntries(input)
+  const { cluster, layoutName } = input
+  return isCrowded(cluster) && layoutName !== 'links' && !showsEntries(input)
 }
 
 /**

@@ -27,6 +27,7 @@ import { sharedTints } from './layers/shared-bubbles.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
 import { stepScene, timedOutLinks } from './layers/step.ts'
 import { timerShapes, timerTag } from './layers/timers.ts'
+import { ownMessageShapes, viewpointShapes } from './layers/viewpoint.ts'
 import type { SceneInput } from './scene-input.ts'
 import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
@@ -43,6 +44,10 @@ const VEIL_OPACITY = 0.8
 
 export function graphScene(input: SceneInput): GraphScene {
   const { cluster, layoutName, viewport } = input
+  if (cluster.viewpoint) {
+    const own = viewpointShapes(input, cluster.viewpoint)
+    return { shapes: linkShapes(input), groups: [{ kind: 'outlines', label: null, shapes: own }], cards: [] }
+  }
   const tables = tableInputOf(input)
   const { dots, bodies } = nodeShapes(input)
   const isDial = layoutName === 'age'
@@ -186,6 +191,7 @@ export interface Traffic {
 }
 
 export function trafficOf(input: SceneInput): Traffic {
+  if (input.cluster.viewpoint) return { shapes: ownMessageShapes(input), isOnTop: false }
   const copies = flyingCopies(input)
   const messages = input.messages.filter((message) => !copies.some((copy) => copy.message === message))
   const shapes = [

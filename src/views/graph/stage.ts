@@ -32,7 +32,7 @@ const LAYOUTS: Readonly<Record<LayoutName, (cluster: Cluster) => Layout>> = {
 
 /** The part of the view state that affects the layout. */
 type StageState = Pick<ViewState, 'arrange'> &
-  Partial<Pick<ViewState, 'oneRow' | 'present' | 'view' | 'observer'>> & {
+  Partial<Pick<ViewState, 'oneRow' | 'present' | 'view'>> & {
     /** Whether the dial's timeout is being dragged. The dial keeps its scale and position during the drag. */
     readonly isHeld?: boolean
     /** Whether this graph is one of the two in a comparison. */
@@ -79,13 +79,9 @@ function showsOneRow(
 }
 
 /** Whether beliefs are drawn as bubbles, in place of a card at each node. */
-function hasBubbles(
-  cluster: Cluster,
-  { oneRow, observer }: StageState,
-  { level, layoutName }: Staging,
-): boolean {
+function hasBubbles(cluster: Cluster, { oneRow }: StageState, { level, layoutName }: Staging): boolean {
   const { lists, detectsFailures, spread, isFocusInTrouble } = cluster
-  if (!lists || !detectsFailures || spread || typeof observer === 'number') return false
+  if (!lists || !detectsFailures || spread) return false
   if (layoutName === 'age' || level === 'table') return false
   return level === 'dot' ? isFocusInTrouble || isCrowded(cluster) : isFocusInTrouble && !oneRow
 }
@@ -127,13 +123,12 @@ export function createStage(): Stage {
       if (at === null) target = null
     },
     step(current, state, fullViewport, elapsedMs) {
-      const { arrange, isHeld, observer } = state
+      const { arrange, isHeld } = state
       const stepProgress = advanceStep(current, elapsedMs)
       const cluster = clusterDuring(current, stepProgress)
       const layoutName = layoutFor(cluster, arrange)
-      const hasObserver = typeof observer === 'number' && cluster.lists !== null
       const viewport =
-        isCrowded(cluster) && layoutName === 'links' && !hasObserver
+        isCrowded(cluster) && layoutName === 'links' && !cluster.viewpoint
           ? withBubbleMargins(fullViewport)
           : fullViewport
       const tree = layoutName === 'tree' && [cluster.spread !== null, cluster.focus].join()

@@ -26,8 +26,6 @@ interface GraphStyle {
 
 interface LegendSource {
   readonly topology: Topology
-  /** The node whose beliefs are shown instead of the actual states, if the user chose one. */
-  readonly observer: number | null
   readonly detects: boolean
 }
 
@@ -35,11 +33,10 @@ const mutual: GraphStyle = {
   createLayout: createLinkLayout,
   links: mutualLinks,
   shapes: mutualShapes,
-  legend({ topology: { shape, meaning }, observer, detects }, t) {
+  legend({ topology: { shape, meaning }, detects }, t) {
     const { legend } = t.picture
     const isMesh = shape === 'mesh'
     return [
-      observer !== null && { name: 'body', sign: LEGEND_SYMBOLS.body, text: t.views.observer.body(observer) },
       { name: 'snapped', sign: LEGEND_SYMBOLS.snappedLink, text: legend.snapped },
       { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
       {
@@ -47,7 +44,7 @@ const mutual: GraphStyle = {
         sign: LEGEND_SYMBOLS.link,
         text: meaning ?? (detects && isMesh ? legend.link : legend.neighbours),
       },
-      observer === null && { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
+      { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
     ]
   },
 }

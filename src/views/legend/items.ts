@@ -102,8 +102,7 @@ function newsItems({ picture: { legend } }: Messages): LegendItems {
 
 function linkItems(run: Run, t: Messages): LegendItems {
   const topology = presenterFor(run.protocol).topology({ run, frame: run.frame, t })
-  const { observer } = run.viewState.get()
-  return styleOf(topology).legend({ topology, observer, detects: detectsFailures(run.protocol) }, t)
+  return styleOf(topology).legend({ topology, detects: detectsFailures(run.protocol) }, t)
 }
 
 /** The beliefs, as rings, bubbles, cards or labels. A wrong belief's label is an item of its own. */

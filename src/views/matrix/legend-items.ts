@@ -3,7 +3,7 @@ import type { Messages } from '../../locales/index.ts'
 import { type ActualState, type Cluster, isDown } from '../../model/cluster.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
 import { MUTED_DOWN } from '../../model/muted.ts'
-import { readCluster } from '../../model/read.ts'
+import { readWholeCluster } from '../../model/read.ts'
 import { beliefsShown } from '../../model/simulated/beliefs.ts'
 import type { Run } from '../../session/session.ts'
 import { COMPARE } from '../../session/view-state.ts'
@@ -27,7 +27,7 @@ const STATES = [
 
 /** While the cursor moves, marks are added to the caller's `seen` but not removed, so its legend does not flicker. */
 export function matrixLegendItems(run: Run, t: Messages, seen = new Set<Mark>()): LegendItems {
-  const cluster = readCluster(run, t)
+  const cluster = readWholeCluster(run, t)
   if (cluster?.motion === 'still') seen.clear()
   for (const mark of marksShown(cluster)) seen.add(mark)
   const marks = new Set([...seen, ...comparedMarks(run)])

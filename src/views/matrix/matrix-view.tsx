@@ -5,7 +5,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import { type Cluster, isDown, markedMember } from '../../model/cluster.ts'
 import { ComparedRunContext } from '../../model/compared-run.ts'
 import { type Pairs, readPairs } from '../../model/pairs.ts'
-import { readCluster, useCluster } from '../../model/read.ts'
+import { readWholeCluster, useCluster } from '../../model/read.ts'
 import { useLive } from '../../model/use-run.ts'
 import { areSame } from '../../session/equality.ts'
 import type { Run, Session, SessionProps } from '../../session/session.ts'
@@ -41,7 +41,7 @@ import './matrix.css'
 
 export function MatrixView({ run: handle }: SessionProps) {
   const run = useLive(handle)
-  const cluster = useCluster(run)
+  const cluster = useCluster(run, readWholeCluster)
   const compared = useContext(ComparedRunContext)
   // The other run of a comparison may reach the cursor later.
   const live = useLive(compared?.run ?? run)
@@ -108,8 +108,8 @@ function Matrix({ run, other, cluster, pairs }: Props) {
   // Renders are throttled and would skip rounds, so the canvas reads the cluster for itself.
   const painted = useRef<{ sources: unknown[]; picture: MatrixPicture; cluster: Cluster | null }>(null)
   usePainter(() => {
-    const now = readCluster(run, t)
-    const moments = [now?.moment, other && readCluster(other, t)?.moment, blocks?.sample].flat()
+    const now = readWholeCluster(run, t)
+    const moments = [now?.moment, other && readWholeCluster(other, t)?.moment, blocks?.sample].flat()
     const marked = [
       run.viewState.get(),
       now?.selected,

@@ -3,7 +3,7 @@ import '../../ui/table.css'
 import './message-content.css'
 import { nodeName } from '../../locales/node-name.ts'
 import { type MemberLists, NOT_LISTED } from '../../model/lists/member-lists.ts'
-import { useCluster } from '../../model/read.ts'
+import { readWholeCluster, useCluster } from '../../model/read.ts'
 import type { RunProps } from '../../session/session.ts'
 import { isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -13,7 +13,7 @@ import { EntryLabel } from './entry-cells.tsx'
 
 export function MergeTable({ run, isUnseen }: RunProps & { readonly isUnseen?: boolean }) {
   const t = useMessages()
-  const merge = useCluster(run)?.merge
+  const merge = useCluster(run, readWholeCluster)?.merge
   if (!merge?.rows || merge.isLost) return null
   const { flight, rows, before, merged, changes, changed } = merge
   const { from, to } = flight

@@ -6,7 +6,7 @@
 import { useContext, useId, useRef, useState } from 'react'
 import type { Cluster } from '../../model/cluster.ts'
 import type { History } from '../../model/history.ts'
-import { useCluster } from '../../model/read.ts'
+import { readWholeCluster, useCluster } from '../../model/read.ts'
 import { useHistory } from '../../model/use-history.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -26,7 +26,7 @@ import { useViewport } from './use-viewport.ts'
 import './space-time.css'
 
 export function SpaceTimeView({ run }: SessionProps) {
-  const cluster = useCluster(run)
+  const cluster = useCluster(run, readWholeCluster)
   const [display, setDisplay] = useState<Display>({ scope: 'member', asTable: false })
   const isSecond = useContext(LinkedViewContext)?.side === 'there'
   const history = useHistory(run, isSecond, display.scope)

@@ -3,7 +3,7 @@ import '../../ui/table.css'
 import './spread.css'
 import { sort } from 'd3'
 import type { Messages } from '../../locales/index.ts'
-import { useCluster } from '../../model/read.ts'
+import { readWholeCluster, useCluster } from '../../model/read.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { ageDistribution } from '../../model/simulated/age-distribution.ts'
 import { useLive, useViewState } from '../../model/use-run.ts'
@@ -28,7 +28,7 @@ const COLUMN_GAP_PX = 32
 
 export function SpreadView({ run: handle }: RunProps) {
   const run = useLive(handle)
-  const cluster = useCluster(run)
+  const cluster = useCluster(run, readWholeCluster)
   const [ref, width] = useWidth<HTMLDivElement>()
   const t = useMessages()
   const leadName = useViewState(run, ({ chart }) => chart)

@@ -5,7 +5,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { type Cluster, countBeliefs } from '../../model/cluster.ts'
 import type { MemberLists, StampAge } from '../../model/lists/member-lists.ts'
-import { useCluster } from '../../model/read.ts'
+import { readWholeCluster, useCluster } from '../../model/read.ts'
 import type { RunProps } from '../../session/session.ts'
 import { beliefName, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { Icon } from '../../ui/icon.tsx'
@@ -21,7 +21,7 @@ import './table-view.css'
 /** Lists every node with its actual state and how many observers hold each belief about it. */
 export function TableView({ run }: RunProps) {
   const t = useMessages()
-  const cluster = useCluster(run)
+  const cluster = useCluster(run, readWholeCluster)
   if (!cluster?.lists) return null
   const { lists } = cluster
   const { table, ageMs } = lists

@@ -1,6 +1,8 @@
 /** The event marks above the timeline, and the goal of a challenge. */
+
 import { memo, useContext, useMemo } from 'react'
 import { lookOf } from '../../model/belief-look.ts'
+import { useCapabilities } from '../../model/capabilities.ts'
 import type { TimelineMark } from '../../model/event-marks.ts'
 import type { Events, StrokeKind } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
@@ -40,19 +42,32 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   const isShared = useViewState(run, ({ view, twin }) => view === COMPARE && twin !== null) && !isInPicture
   const isPresented = useViewState(run, ({ present }) => present)
   // Where there are lanes, they show the scheduled actions.
-  const withScheduled = useMedia(PHONE_SMALL) || isPresented
+  const withScheduled = useMedia(PHONE_SMALL) || isPresented || !track.hasActions
+  const { showsTruth } = useCapabilities(run)
   const halfWidth = useMedia(MAX_WIDTH_MD) ? THUMB_REACH_PX : REACH_PX
   const { span, goal } = track
   const ticksPerRound = useLiveValue(run, ({ simulation }) => simulation?.trace.ticksPerRound)
   const marks = useMemo(() => {
-    if (width === 0 || !events.marks) return []
+    if (width === 0 || !events.marks || !showsTruth) return []
     const room = { width, spanTicks: span, halfWidth, measure: labelWidth }
     const own = events.marks(withScheduled).filter(({ event }) => !isShared || !event || isFault(event))
     const all: TimelineMark[] = [...others, ...own]
     if (goal !== null && goal <= span && ticksPerRound)
       all.push({ ...GOAL, tick: goal, text: lessons.goal(Math.floor(goal / ticksPerRound)) })
     return layoutMarks(all, room)
-  }, [events, others, isShared, withScheduled, span, width, halfWidth, goal, ticksPerRound, lessons])
+  }, [
+    events,
+    showsTruth,
+    others,
+    isShared,
+    withScheduled,
+    span,
+    width,
+    halfWidth,
+    goal,
+    ticksPerRound,
+    lessons,
+  ])
   return (
     <>
       <div className="marks" data-hold>

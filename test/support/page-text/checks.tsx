@@ -2,6 +2,7 @@
 
 import type { Messages } from '../../../src/locales/index.ts'
 import { timelineMarks } from '../../../src/model/event-marks.ts'
+import { readFacts } from '../../../src/model/observed/facts.ts'
 import { lastAcked } from '../../../src/model/presenters/last-acked.ts'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
 import { presenterFor } from '../../../src/model/presenters/registry.ts'
@@ -20,10 +21,10 @@ import type { Run } from '../../../src/session/session.ts'
 import { beliefName } from '../../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { clockAt } from '../../../src/sim/core/time/clock.ts'
+import { isRunning } from '../../../src/sim/trace/frame.ts'
 import { roundStatsBefore } from '../../../src/sim/trace/queries/round-stats.ts'
 import { EventLog } from '../../../src/views/events/event-log.tsx'
 import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
-import { ObserverBanner } from '../../../src/views/panel/observer-banner.tsx'
 import { TrafficSection } from '../../../src/views/spread/traffic-section.tsx'
 import { TableView } from '../../../src/views/table/table-view.tsx'
 import { isGivenUp, type Witness } from '../witness.ts'
@@ -256,15 +257,24 @@ function witnessNodes({ frame }: Run): readonly number[] {
 }
 
 const falsePositives: TextCheck = {
-  name: 'about how many an observer is mistaken',
-  says: (run, t) => textsOf(<ObserverBanner run={run} observer={0} />, t, /<\/strong>(.*?)(?:<span|<\/p>)/g),
-  should(witness, run, t) {
-    if (witness.truth[0] === 'down') return [t.observer.ended]
+  name: 'about whom an observer is mistaken',
+  says(run, t) {
+    const facts = [...readFacts(run, 0, t)]
+    const members = (wanted) => facts.flatMap(([member, { finding }]) => (finding === wanted ? member : []))
+    // Only a stopped member counts here. The witness does not know of cuts.
+    const undetected = members('unnoticed').filter((member) => !isRunning(run.frame, member))
+    const wrong = members('wrong').filter((member) =>
+      facts.some(([one, { state }]) => one === member && state !== 'restarted'),
+    )
+    return run.frame.up[0] === 1 ? [`wrong ${wrong}, undetected ${undetected}`] : []
+  },
+  should(witness, run) {
+    if (witness.truth[0] === 'down') return []
     const held = (node: number): number => witness.beliefs[0]?.[node] as number
     const others = witness.nodes.slice(1)
     const wrong = others.filter((node) => isWrongVerdict(witness, run, 0, node))
     const undetected = others.filter((node) => held(node) === 1 && witness.truth[node] !== 'up')
-    return [t.observer.mistaken(wrong.length, undetected.length)]
+    return [`wrong ${wrong}, undetected ${undetected}`]
   },
 }
 

@@ -172,8 +172,4 @@ test('there are no bubbles where the picture is one node’s view', async () => 
   const picture = await drawGraph(run)
   expect(groupsIn(picture)).toEqual([])
   expect(picture.input.viewport.plotArea.width).toBe(SCREENS.laptop.area.width)
-  expect(
-    picture.scene.shapes.filter(({ shape }) => shape === 'arc'),
-    'its timers',
-  ).toHaveLength(31)
 })

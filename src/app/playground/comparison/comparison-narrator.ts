@@ -5,7 +5,7 @@ import type { Pairing } from '../../../model/race/pairing.ts'
 import { describeQuestion } from '../../../model/race/question.ts'
 import { type Both, type Race, readRace } from '../../../model/race/race.ts'
 import { readAnswer } from '../../../model/race/read-answer.ts'
-import { readCluster } from '../../../model/read.ts'
+import { readWholeCluster } from '../../../model/read.ts'
 import { describeFailedSearch } from '../../../model/simulated/current-step.ts'
 import type { Run } from '../../../session/session.ts'
 import { describePosition, motionOf } from '../../notices/narrator.ts'
@@ -67,7 +67,7 @@ function describeRuns(runs: Both<Run>, race: Race, { names }: Pairing, t: Messag
     const standing = standings[side]
     const text = standing
       ? t.happened.joined([standing.text, standing.falsePositives ?? []].flat())
-      : (readCluster(run, t)?.caption().text ?? '')
+      : (readWholeCluster(run, t)?.caption().text ?? '')
     return t.race.chart.point(names[side] as string, text)
   })
 }

@@ -4,6 +4,7 @@ import { useRef, useState } from 'react'
 import type { PracticeSlider } from '../../../lessons/lesson.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
+import { useCapabilities } from '../../../model/capabilities.ts'
 import { useLiveValue, useRun, useViewState } from '../../../model/use-run.ts'
 import { menuEntryOf, ORIGINAL_ENTRY, ORIGINAL_SYSTEM } from '../../../session/original-system.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
@@ -232,6 +233,8 @@ function LossSlider({ run }: RunProps) {
   const { format } = useMessages()
   const { faults } = run.registry
   const value = useLiveValue(run, lossAtCursor)
+  // A node cannot know how many messages are lost. The empty box keeps the other controls in place.
+  if (!useCapabilities(run).showsTruth) return <div className="setting-slider" data-setting={LOSS.name} />
   return (
     <SettingSlider
       range={LOSS_RANGE}

@@ -14,6 +14,7 @@ import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { spreadsRumour } from '../../../session/topic/followed.ts'
 import { targetNode } from '../../../session/topic/topic.ts'
+import { viewAs } from '../../../session/view-as.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import type { Truth } from '../../../sim/core/members/truth.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
@@ -218,7 +219,7 @@ function ObserverButton({ run, node }: NodeProps) {
       aria-pressed={sees}
       disabled={run.frame.up[node] !== 1 && !sees}
       title={t.seeTitle}
-      onClick={() => run.viewState.set({ observer: sees ? null : node })}
+      onClick={() => viewAs(run, sees ? null : node)}
     >
       <Icon name="eye" />{' '}
       <span>

@@ -1,7 +1,5 @@
 /** The text that the page shows around its pictures, and without which a saved one would mislead. */
 import type { Messages } from '../../../locales/index.ts'
-import { capabilitiesOf } from '../../../model/capabilities.ts'
-import { describeObserver } from '../../../model/describe-observer.ts'
 import { compact } from '../../../model/figures/figure.ts'
 import { standingsOf } from '../../../model/race/answer.ts'
 import { describePairing } from '../../../model/race/pairing.ts'
@@ -12,11 +10,12 @@ import { readAnswer } from '../../../model/race/read-answer.ts'
 import { tableOf } from '../../../model/race/table.ts'
 import type { Comparison } from '../../../session/comparison/comparison.ts'
 import type { Run } from '../../../session/session.ts'
+import { observerOf } from '../../../session/view-as.ts'
 
 export interface PictureText {
   /** The presenter's own caption. */
   readonly title: string | null
-  /** The banner of View as. */
+  /** Says whose knowledge is shown, under View as. */
   readonly banner: string | null
   readonly race: RaceText | null
 }
@@ -32,12 +31,9 @@ export interface RaceText {
 }
 
 export function readPictureText(run: Run, race: RaceText | null, t: Messages): PictureText {
-  const { caption, observer } = run.viewState.get()
-  const { hasTrace, hasMemberLists } = capabilitiesOf(run)
-  const banner =
-    observer !== null && hasTrace && hasMemberLists
-      ? `${t.observer.heading(observer)} · ${describeObserver(run, observer, t)}`
-      : null
+  const { caption, hideTruth } = run.viewState.get()
+  const observer = observerOf(run)
+  const banner = observer === null ? null : t.observer.heading(observer, !hideTruth)
   return { title: caption, banner, race }
 }
 

@@ -3,10 +3,12 @@
 import { type ReactNode, useState } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
+import { useCapabilities } from '../../../model/capabilities.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { useRun } from '../../../model/use-run.ts'
+import { useRun, useShownValue } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
+import { observerOf } from '../../../session/view-as.ts'
 import type { TimeBase } from '../../../sim/core/time/clock.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { Icon } from '../../../ui/icon.tsx'
@@ -54,10 +56,12 @@ export function PresenterTools({ run, children }: RunProps & { readonly children
 export function HistoryTools({ run }: RunProps) {
   const hasActed = useRun(run, (state) => state.history.length + state.undone.length > 0)
   const hasBranches = useRun(run, (state) => state.branches.length > 1)
+  // The branches are named after their faults.
+  const isViewedAs = useShownValue(run, observerOf) !== null
   return (
     <div className="history-tools" data-over-stage>
       {hasActed && <UndoButtons run={run} />}
-      {hasBranches && <BranchesButton run={run} />}
+      {hasBranches && !isViewedAs && <BranchesButton run={run} />}
     </div>
   )
 }
@@ -67,14 +71,14 @@ function UndoButtons({ run }: RunProps) {
   const t = useMessages()
   const last = useRun(run, (state) => state.history.at(-1))
   const next = useRun(run, (state) => state.undone.at(-1))
-  const timeBase = runTimeBase(run)
-  const redone =
-    next?.change?.kind === 'act' ? actionLabel(t.faultMessages, next.change.action, timeBase) : null
+  const { showsTruth } = useCapabilities(run)
+  const action = showsTruth && next?.change?.kind === 'act' ? next.change.action : null
+  const redone = action && actionLabel(t.faultMessages, action, runTimeBase(run))
   return (
     <>
       <RoundButton
         icon="undo"
-        label={undoLabel(last, timeBase, t)}
+        label={undoLabel(last, runTimeBase(run), t, showsTruth)}
         disabled={!last}
         onClick={() => void run.undo()}
       />
@@ -86,9 +90,11 @@ function UndoButtons({ run }: RunProps) {
 export function undoLabel(
   step: UndoStep | undefined,
   timeBase: TimeBase,
-  { acting, faultMessages }: Messages,
+  { acting, faultMessages, observer }: Messages,
+  showsTruth: boolean,
 ): string {
   if (step === undefined) return acting.nothingToUndo
+  if (!showsTruth) return observer.secret.undo
   const { change } = step
   if (change === null) return acting.undoBranch
   const what = actionLabel(faultMessages, change.action, timeBase)

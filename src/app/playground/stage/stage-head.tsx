@@ -1,5 +1,7 @@
-/** The tabs, tools and banners that float over the top of the stage. */
+/** The tabs and tools that float over the top of the stage. */
+
 import { isEmbedded } from '../../../session/page-parts.ts'
+import { ViewAsBar } from '../view-as/view-as-bar.tsx'
 import './stage-head.css'
 import { useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
@@ -17,7 +19,6 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Notice } from '../../../ui/overlays/notice.tsx'
 import { createSizeObserver } from '../../../ui/size-observer.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
-import { lazy } from '../../../views/lazy.tsx'
 import {
   DEFAULT_VIEW,
   isUnsupported,
@@ -32,10 +33,6 @@ import { usePage } from '../../page.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
-
-const ObserverBanner = lazy(
-  async () => (await import('../../../views/panel/observer-banner.tsx')).ObserverBanner,
-)
 
 /** Tells the views how much of the stage's top is covered. */
 function publishInset(head: HTMLDivElement): () => void {
@@ -75,8 +72,8 @@ export function StageHead({ run }: SessionProps) {
   // A lesson loads its run before its view, and the moment between needs no explanation.
   const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
   const unsupported = useViewState(run, (viewState) =>
-    [pressed, ...(!simulation || isLesson ? [] : [viewState.view, viewState.beside])].find((name) =>
-      isUnsupported(name, has),
+    [pressed, ...(!simulation || isLesson || !has.showsTruth ? [] : [viewState.view, viewState.beside])].find(
+      (name) => isUnsupported(name, has),
     ),
   )
   const reason = unsupported && whyUnsupported(unsupported, has, views)
@@ -113,7 +110,32 @@ export function StageHead({ run }: SessionProps) {
   const runTools = simulation && !present && <RunTools run={simulation} />
   const hasCaption = simulation !== null && caption !== null
   const hasObserver = simulation !== null && observer !== null
+  // View as has its own tools. Its row takes the place of the usual one, unless that has two views or runs to choose.
+  const hasOwnRow = hasObserver && !two && !comparing
   const hasOnlyTools = !hasCaption && !hasObserver && !unsupported
+  const tabs = (
+    <ViewTabs
+      place="first"
+      isFolded={foldsTabs || hasOwnRow}
+      view={view}
+      comparing={comparing}
+      has={has}
+      choose={chooseWith(showView)}
+    >
+      {(!isInRow || hasOwnRow) && !present && compareButton}
+      {wide && !comparing && (
+        <button
+          type="button"
+          className="quiet"
+          aria-pressed={two}
+          title={views.besideTitle}
+          onClick={() => toggleSplitView(run)}
+        >
+          <Icon name="columns" /> {views.beside}
+        </button>
+      )}
+    </ViewTabs>
+  )
   return (
     <div
       className={two ? 'stage-head two' : 'stage-head'}
@@ -133,52 +155,43 @@ export function StageHead({ run }: SessionProps) {
           onClick={() => togglePresenting(run)}
         />
       )}
-      {present && hasTools && simulation && (
+      {present && hasTools && simulation && !hasOwnRow && (
         <PresenterTools run={simulation}>
           {!comparing && !isLesson && (view === DEFAULT_VIEW.name ? waysFromGraph : graphButton)}
         </PresenterTools>
       )}
-      <div className="stage-tools">
-        <div className="head-first">
-          <ViewTabs
-            place="first"
-            isFolded={foldsTabs}
-            view={view}
-            comparing={comparing}
-            has={has}
-            choose={chooseWith(showView)}
-          >
-            {!isInRow && !present && compareButton}
-            {wide && !comparing && (
-              <button
-                type="button"
-                className="quiet"
-                aria-pressed={two}
-                title={views.besideTitle}
-                onClick={() => toggleSplitView(run)}
-              >
-                <Icon name="columns" /> {views.beside}
-              </button>
-            )}
-          </ViewTabs>
-          {isInRow && compareButton}
-          {hasHistory && simulation && <HistoryTools run={simulation} />}
-          {!two && runTools}
-        </div>
-        {two && (
-          <div className="head-second">
-            <ViewTabs place="second" view={beside} has={has} choose={chooseWith(showSecondaryView)} />
-            {runTools}
+      {!hasOwnRow && (
+        <div className="stage-tools">
+          <div className="head-first">
+            {tabs}
+            {isInRow && compareButton}
+            {hasHistory && simulation && <HistoryTools run={simulation} />}
+            {!two && runTools}
           </div>
-        )}
-      </div>
+          {two && (
+            <div className="head-second">
+              <ViewTabs place="second" view={beside} has={has} choose={chooseWith(showSecondaryView)} />
+              {runTools}
+            </div>
+          )}
+        </div>
+      )}
+      {hasObserver && (
+        <ViewAsBar run={simulation} observer={observer}>
+          {hasOwnRow && !present && hasTools && (
+            <div className="view-as-tools">
+              {tabs}
+              <HistoryTools run={simulation} />
+            </div>
+          )}
+        </ViewAsBar>
+      )}
       {!present && <FullPageLink />}
       {reason && (
         <div className="stage-notice" role="status">
           <Notice isToast text={reason} cause={reason} onDismiss={dismissReason} />
         </div>
       )}
-      {hasObserver && <ObserverBanner run={simulation} observer={observer} />}
     </div>
   )
 }

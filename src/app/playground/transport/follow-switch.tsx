@@ -9,6 +9,7 @@ import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
 import { subjectAt } from '../../../session/steps/filter.ts'
 import { callsUnderWay } from '../../../session/steps/happenings.ts'
 import { topicOf } from '../../../session/topic/topic.ts'
+import { observerOf } from '../../../session/view-as.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
 export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: boolean }) {
@@ -36,6 +37,7 @@ type Followed = 'update' | 'network' | 'relay' | 'call' | number
 function followedOf(run: Run): Followed | null {
   if (run.kind !== 'trace' || !(isSteppingMessages(run) || reportAtCursor(run)?.outcome === 'no-step'))
     return null
+  if (observerOf(run) !== null) return null
   if (spreadingUpdate(run)) return 'update'
   const topic = topicOf(run)
   const subject = subjectAt(run, topic, run.frame)

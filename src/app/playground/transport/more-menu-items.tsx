@@ -47,15 +47,16 @@ export function MoreMenuItems({ run, onRecording }: Props) {
   const lastStep = useRun(run, (state) => state.history.at(-1))
   const canUndo = useViewState(run, ({ hide }) => !hide.includes('break')) && !isInLesson
   const clicker = useViewState(run, (viewState) => viewState.clicker)
-  const planned = useRun(run, (state) => !state.scenario.actions.every(isCall))
+  const { hasTrace, showsTruth } = useCapabilities(run)
+  const planned = useRun(run, (state) => !state.scenario.actions.every(isCall)) && showsTruth
   // These stay clickable, and then say why they do not work at this size.
-  const needsTrace = !useCapabilities(run).hasTrace || undefined
+  const needsTrace = !hasTrace || undefined
   const wanted = usePlayer(run, (state) => state.eventFilter)
   return (
     <>
       {canUndo && lastStep && (
         <button type="button" className="bare" onClick={closing(() => run.undo())}>
-          {undoLabel(lastStep, runTimeBase(run), t)}
+          {undoLabel(lastStep, runTimeBase(run), t, showsTruth)}
         </button>
       )}
       <button type="button" className="bare" onClick={closing(() => run.player.play(true))}>

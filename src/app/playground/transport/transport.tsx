@@ -3,11 +3,13 @@
 import { type ReactNode, useId, useState } from 'react'
 import { capabilitiesOf, useCapabilities } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
+import { shownTickOf } from '../../../model/read.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { useLive, usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
+import { useLive, usePlayer, useRun, useShownValue, useViewState } from '../../../model/use-run.ts'
 import type { SkipUnit } from '../../../session/player/controls.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { targetNode } from '../../../session/topic/topic.ts'
+import { observerOf } from '../../../session/view-as.ts'
 import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
 import { ignoreSecondClick } from '../../../ui/controls/double-click.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -133,6 +135,7 @@ export function Transport({ run }: RunProps) {
   // The lab's main button is Run tests.
   const isInLab = useStore(page.editor, ({ code }) => code?.declares !== undefined)
   const isPresenting = useViewState(run, (viewState) => viewState.present)
+  const isViewedAs = useShownValue(run, observerOf) !== null
   return (
     <TransportBar
       run={run}
@@ -168,7 +171,7 @@ export function Transport({ run }: RunProps) {
           >
             <span>{transport.nextMessage}</span>
           </button>
-          {isPresenting && <KillButton run={run} />}
+          {isPresenting && !isViewedAs && <KillButton run={run} />}
           <MoreMenu run={run} />
         </>
       }
@@ -204,7 +207,7 @@ function Position({ run: handle }: RunProps) {
   const starting = useRun(run, (state) => state.status === 'starting')
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const timeBase = runTimeBase(run)
-  const { tick } = run.frame
+  const tick = shownTickOf(run)
   const replay = run.samples?.progress
   // A large cluster takes a while for each round, so say how far it is.
   const reached = !capabilitiesOf(run).hasTrace && destination !== null ? run.trace.rounds : null

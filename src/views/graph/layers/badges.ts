@@ -34,7 +34,7 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   if (cluster.state(node) === 'paused' && (level === 'table' || level === 'card') && !input.sizes?.card)
     badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
   // Tables do not show whose own ping failed, so a badge does.
-  if (level === 'table' && input.observer === null && initiatorOf(cluster)?.node === node)
+  if (level === 'table' && initiatorOf(cluster)?.node === node)
     badges.unshift({ icon: null, text: input.t.sentences.ownPing(node) })
   const icons = badges.filter(({ icon }) => icon).map((badge) => ({ ...badge, text: '' }))
   const hasText = radiusOf(input, node) >= NAMED_RADIUS && level !== 'dot'

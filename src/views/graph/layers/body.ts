@@ -6,7 +6,6 @@
 import { lookOf } from '../../../model/belief-look.ts'
 import { accuses, type Stance } from '../../../model/cards/stance.ts'
 import type { ActualState } from '../../../model/cluster.ts'
-import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/members/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import { MIN_TEXT_PX } from '../../../ui/draw/pen.ts'
 import type { Circle, Ink, Label, Shape } from '../../../ui/draw/shape.ts'
@@ -116,16 +115,4 @@ function addLoggedBody(shapes: Shape[], position: Point, r: number, hasLog: bool
     return [x - r * 0.4, level, x + r * end, level]
   })
   shapes.push({ shape: 'strokes', points, ink: 'soft', width: Math.max(1, r * 0.09), opacity: 1, dash: [] })
-}
-
-/**
- * Draws a node's body according to one observer's belief. Returns false if a symbol takes the place of the
- * name.
- */
-export function addBelievedBody(shapes: Shape[], position: Point, r: number, belief: number): boolean {
-  const isListed = belief === LIVE || belief === SUSPECT || belief === STALE
-  shapes.push(disc(position, r, isListed ? 'body' : 'paper', 'bodyEdge', 1.25, isListed ? [] : [2, 4]))
-  if (belief === DEAD)
-    shapes.push({ shape: 'cross', ...position, size: r * 0.42, ink: 'dead', width: 2.5, opacity: 1 })
-  return belief !== DEAD
 }

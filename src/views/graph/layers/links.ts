@@ -10,7 +10,7 @@ import { secondSubnet } from '../../../sim/core/network/topology.ts'
 import { type Curve, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, directionOf, distance, offsetFrom } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
-import { BOTH_ALIVE, isGivenUp, type Link, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
+import { BOTH_ALIVE, isGivenUp, type Link, MAX_FULLY_LINKED } from '../layout/links.ts'
 import { curveBetween, curved } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { endKey } from '../transitions.ts'
@@ -36,7 +36,7 @@ function keysOf(calls: readonly Call[]) {
 }
 
 export function mutualLinks(input: SceneInput): readonly Link[] {
-  const { cluster, layout, observer, progress } = input
+  const { cluster, layout, progress } = input
   // Skip timeouts that only remove a failed entry, because that link already snapped at the verdict.
   const timeouts = (cluster.step?.timeouts ?? []).filter(
     ({ observer, member }) => !isFailed(cluster.step?.changes(observer, member)?.belief ?? LIVE),
@@ -50,7 +50,7 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
   // A partition has no focus member, and a honeycomb with lists highlights no member's links.
   const hasNoFocus = (layout.isHoneycomb && cluster.lists) || cluster.topicSides
-  const focus = observer ?? (hasNoFocus ? null : cluster.focus)
+  const focus = hasNoFocus ? null : cluster.focus
   const isAboutAll = !input.speech || cluster.topicSides !== undefined
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
@@ -66,15 +66,13 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     const isSnapping = progress.snaps.has(endKey(a, b)) || progress.snaps.has(endKey(b, a))
     return isSnapping && (isAboutFocus || (isSmall && isAboutAll)) ? link : []
   }
-  if (observer !== null)
-    return cluster.order
-      .filter((node) => node !== observer)
-      .flatMap((node) => shown(linkBetween(cluster, observer, node, false)))
   // While an update is followed, hide a mesh's links, which would obscure its arrows. Other topologies keep
   // theirs, because the arrows follow them.
   if (cluster.spread && cluster.topology.shape === 'mesh') return []
   const links = layout.links.flatMap(shown)
   if (isSmall) return links
+  // A sample of one node's links would seem to say that it knows only those members.
+  if (cluster.viewpoint) return links.filter((link) => !isHealthy(link))
   const isFew = links.filter((link) => !isHealthy(link)).length <= MAX_SAMPLED
   const every = Math.ceil(links.length / MAX_SAMPLED)
   // Sample by a hash of the pair, so that a link does not flicker when others appear or disappear.
@@ -124,6 +122,8 @@ function straight(
  * while past messages are drawn.
  */
 function healthyOpacity({ cluster, news }: SceneInput): number {
+  // One node's links do not cross.
+  if (cluster.viewpoint) return 0.35
   return (news ? 0.4 : 1) * clamp(0.5 / Math.sqrt(cluster.size), 0.08, 0.22)
 }
 

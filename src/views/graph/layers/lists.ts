@@ -2,29 +2,24 @@
 
 import { sentenceOf } from '../../../model/cards/sentence.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
-import { LIVE } from '../../../sim/core/members/belief.ts'
-import { type Box, clamp, directionOf, moved, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import { type Box, clamp, directionOf, moved, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { textBox } from '../../../ui/draw/text-box.ts'
-import { drawBeliefLabel } from '../../beliefs/label.ts'
 import { noteSize } from '../layout/fit.ts'
 import { listBox } from '../layout/list-placement.ts'
-import { LINE_HEIGHT, NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
+import { NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
-import { entryLabel } from '../tables/entry-label.ts'
 import { drawLines, drawSentence } from '../tables/sentence-card.ts'
 import { drawCard, drawTable, type TableInput } from '../tables/table.ts'
 
 /**
- * Whether a node's own list is shown: the node is up, and no other node is the chosen observer. A paused node
- * shows its table but no card, because a card describes a current belief.
+ * Whether a node's own list is shown: the node is up. A paused node shows its table but no card,
+ * because a card describes a current belief.
  */
-function showsOwnList({ cluster, observer, sizes }: SceneInput, node: number): boolean {
+function showsOwnList({ cluster, sizes }: SceneInput, node: number): boolean {
   const state = cluster.state(node)
-  return (
-    (state === 'running' || (state === 'paused' && !sizes?.card)) && (observer === null || observer === node)
-  )
+  return state === 'running' || (state === 'paused' && !sizes?.card)
 }
 
 /** Returns the box of a node's list, or of the note that replaces it; null if it has neither. */
@@ -51,13 +46,12 @@ export function listShapes(input: SceneInput, tables: TableInput | null, node: n
 }
 
 function shapesInBox(input: SceneInput, tables: TableInput | null, node: number, box: Box): Shape[] {
-  const { cluster, level, scale, sizes, observer } = input
+  const { cluster, level, scale, sizes } = input
   const shapes: Shape[] = []
   const pen = createPen(shapes, box, scale)
   const size = scaled(box, 1 / scale)
   const isRunning = cluster.state(node) === 'running'
-  if (tables && observer !== null && observer !== node) drawObserved(pen, input, tables, node, size)
-  else if (tables && sizes?.card && isRunning) {
+  if (tables && sizes?.card && isRunning) {
     const sentence = sentenceOf(cluster, tables.lists, node, input.t)
     if (input.muted.beliefs.has(sentence.belief)) return []
     shapes.push(...cardShapes(input, node, box, sentence.isOwn))
@@ -176,30 +170,4 @@ function stateWord({ cluster, t }: SceneInput, node: number): string {
   if (state === 'paused') return t.legend.states.frozen
   if (state === 'absent') return t.legend.states.absent
   return t.ends[exitReasonKey(cluster.lists?.frame.reason[node] as number)]
-}
-
-/**
- * Draws the observer's entry for a node. If a second line fits, it shows the entry's value, or the node's
- * actual state if the belief is wrong.
- */
-function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: number, size: Size): void {
-  const { cluster, muted, t } = input
-  const observer = input.observer as number
-  const row = tables.lists.row(observer, node)
-  const write = lineWriter(pen, input, node, size.width)
-  if (!tables.showsFailureBeliefs) {
-    write(row.brief, LINE_HEIGHT / 2, { ink: 'soft' })
-    return
-  }
-  if (muted.beliefs.has(row.belief)) return
-  const { number, timer } = tables.lists.summary(observer, row, false)
-  const label = entryLabel(tables, observer, row, timer)
-  const box = { x: 0, y: 0, width: size.width, height: Math.min(size.height, LINE_HEIGHT) }
-  pen.rect(box, { fill: 'paper', radius: 4 })
-  drawBeliefLabel(pen, box, label, NUMBER_SIZE - 1)
-  if (size.height < 2 * NUMBER_HEIGHT) return
-  const isMistaken = label.wrongTexts || (row.belief === LIVE && cluster.state(node) !== 'running')
-  const second = isMistaken ? (t.picture.actually[cluster.state(node)] ?? '') : number
-  if (second && second !== timer[0])
-    write(second, LINE_HEIGHT + NUMBER_HEIGHT / 2 + 1, { ink: isMistaken ? 'alarmText' : 'soft' })
 }

@@ -121,10 +121,9 @@ function asSeedRetry(shape: Shape): Shape {
   return shape.shape === 'cross' ? { ...shape, ink: 'soft' } : shape
 }
 
-function inkOf({ observer, cluster }: SceneInput, { from, to, isNews }: ShownMessage): Ink {
+function inkOf({ cluster }: SceneInput, { isNews }: ShownMessage): Ink {
   if (isNews) return 'follow'
-  if (cluster.spread) return 'removed'
-  return observer === null || observer === from || observer === to ? 'ink' : 'removed'
+  return cluster.spread ? 'removed' : 'ink'
 }
 
 const TRAIL = 24

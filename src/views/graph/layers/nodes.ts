@@ -1,12 +1,11 @@
 /**
  * Draws the nodes. A node's body shows its actual state and its shade. If no entries are shown, a ring around
  * it shows what the others believe about it. In a large cluster's dial or tree, the body shows the node's own
- * belief instead. When the cluster is viewed as one observer, each body shows that observer's belief about
- * it.
+ * belief instead.
  */
 
 import { lookOf } from '../../../model/belief-look.ts'
-import { isFocusAccused, type Stance, stanceOf, stancesOf } from '../../../model/cards/stance.ts'
+import { isFocusAccused, type Stance, stancesOf } from '../../../model/cards/stance.ts'
 import { type Cluster, isNewHolder, perMoment } from '../../../model/cluster.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
 import { centroid, directionOf, moved, offsetFrom, type Point } from '../../../ui/draw/geometry.ts'
@@ -16,9 +15,9 @@ import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_LINKED } from '../layout/links.ts'
 import { distanceToBox, RING_REACH } from '../layout/list-placement.ts'
 import { eased } from '../routes.ts'
-import { positionOf, radiusOf, type SceneInput, showsBeliefsOnBodies, showsEntries } from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput, showsBeliefsOnBodies } from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
-import { addBelievedBody, addIdleBody, bodyLabel, disc, stanceBody, treeBody } from './body.ts'
+import { addIdleBody, bodyLabel, disc, stanceBody, treeBody } from './body.ts'
 import { addLetter, hasWall } from './faults.ts'
 import { addRing, type RingPart, ringsShown } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
@@ -117,7 +116,7 @@ function dotShading(cluster: Cluster, node: number): Pick<Dots, 'fill' | 'tint'>
 }
 
 function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readonly RingPart[]): void {
-  const { cluster, observer, muted, level } = input
+  const { cluster, muted, level } = input
   const position = positionOf(input, node)
   const radius = radiusOf(input, node)
   const state = cluster.state(node)
@@ -127,25 +126,11 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
   }
   // Paint a background disc, so that links do not show in the gap between the body and its ring.
   if (ring && level !== 'dot') shapes.push(disc(position, radius * RING_REACH, 'paper', null))
-  if (observer !== null && observer !== node) {
-    addObservedNode(shapes, input, node, observer)
-    return
-  }
   if (ring) addRing(shapes, position, radius, ring, muted.beliefs)
   // Protocols that detect no failures have no rings, so their bodies can be larger.
   const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
   if (state === 'running') addRunningNode(shapes, input, node, r)
   else addIdleBody(shapes, position, Math.max(r, cluster.hasActualStates ? SYMBOL_RADIUS : 0), state)
-}
-
-/** Draws a node as the chosen observer believes it to be. */
-function addObservedNode(shapes: Shape[], input: SceneInput, node: number, observer: number): void {
-  const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
-  const stance = stanceOf({ ...input.cluster, focus: node, topicSides: undefined }, observer)
-  if (!showsEntries(input) && !input.muted.beliefs.has(stance.belief)) {
-    shapes.push(...stanceBody(position, radius, stance))
-    addName(shapes, input, node, stance.kind === 'failed' ? 1 : 0)
-  } else if (addBelievedBody(shapes, position, radius, stance.belief)) addName(shapes, input, node, 0)
 }
 
 function addRunningNode(shapes: Shape[], input: SceneInput, node: number, r: number): void {
@@ -192,8 +177,8 @@ function focusOutline({ cluster, layoutName }: SceneInput, at: Point, r: number)
  * Whether the focus member is outlined. It is if the picture is about that member: without tables, or with
  * tables while it is accused.
  */
-function hasFocusOutline({ cluster, level, observer }: SceneInput): boolean {
-  if (!cluster.detectsFailures || cluster.spread || cluster.topicSides || observer !== null) return false
+function hasFocusOutline({ cluster, level }: SceneInput): boolean {
+  if (!cluster.detectsFailures || cluster.spread || cluster.topicSides) return false
   return level !== 'table' || isFocusAccused(cluster)
 }
 

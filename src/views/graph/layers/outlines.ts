@@ -31,9 +31,9 @@ const TAG_SIZE = 13
  * Returns the node that the path or the side panel's chart is about. Returns null during playback, when that
  * node changes too often to mark.
  */
-export function ringedNode({ explained, charted, cluster, observer }: SceneInput): number | null {
+export function ringedNode({ explained, charted, cluster }: SceneInput): number | null {
   const node = explained ?? charted ?? null
-  const isShown = cluster.motion === 'still' && !cluster.step && observer === null
+  const isShown = cluster.motion === 'still' && !cluster.step
   return isShown && node !== null && node < cluster.size ? node : null
 }
 
@@ -43,11 +43,11 @@ export function ringShapes(input: SceneInput): Shape[] {
 }
 
 /**
- * Outlines the observer and the selected nodes. A node that has a ring of beliefs gets a square outline, so
+ * Outlines the selected nodes. A node that has a ring of beliefs gets a square outline, so
  * that it never has two rings.
  */
 export function outlineShapes(input: SceneInput): Shape[] {
-  const { cluster, observer, selectedSubject } = input
+  const { cluster, selectedSubject } = input
   const shapes: Shape[] = []
   // Outline the node whose probe failed, which is the root of a suspicion's tree.
   const prober = input.news?.probe[0]?.from
@@ -55,7 +55,6 @@ export function outlineShapes(input: SceneInput): Shape[] {
     shapes.push(disc(positionOf(input, prober), radiusOf(input, prober) + 1, null, 'ink', 2))
   // Of several outlines for one node, the last wins.
   const dashes = new Map([
-    [observer, [2, 5]],
     [selectedSubject, [5, 5]],
     // The blue ring is mark enough for a selected node.
     [cluster.selected === ringedNode(input) ? null : cluster.selected, []],
@@ -64,7 +63,7 @@ export function outlineShapes(input: SceneInput): Shape[] {
     if (node === null) continue
     const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
     const reach = Math.max((input.sizes?.reach ?? OUTLINE_REACH) * radius, radius + 5)
-    if (ringsShown(input).has(node) && (observer ?? node) === node)
+    if (ringsShown(input).has(node))
       shapes.push({ ...outlinedRect(squareAt(position, reach + 1), 'ink', 2), dash, radius: reach / 4 })
     else shapes.push(disc(position, reach, null, 'ink', 2, dash))
   }

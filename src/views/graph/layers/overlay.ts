@@ -17,12 +17,8 @@ export function drawnShare({ size, lists }: Cluster): number {
   return MAX_DRAWN / (size * (lists?.capacity ?? 1))
 }
 
-/**
- * Returns the links to draw. If the cluster is viewed as one observer, only that node's. Otherwise all links
- * or a uniform sample, which always includes the selected node's.
- */
-export function overlayLinks({ cluster, layout, observer }: SceneInput): readonly Link[] {
-  if (observer !== null) return layout.links.filter(({ a }) => a === observer)
+/** Returns the links to draw: all of them, or a uniform sample that includes the selected node's. */
+export function overlayLinks({ cluster, layout }: SceneInput): readonly Link[] {
   const share = drawnShare(cluster)
   // Sample by a hash of the pair, so that a link stays visible for as long as it exists.
   const isSampled = ({ a, b }: Link): boolean => (0.7549 * a + 0.5698 * b) % 1 < share
@@ -30,13 +26,10 @@ export function overlayLinks({ cluster, layout, observer }: SceneInput): readonl
 }
 
 export function overlayShapes(input: SceneInput): Shape[] {
-  const { cluster, observer, viewport } = input
+  const { cluster, viewport } = input
   const links = overlayLinks(input)
-  // When viewing as one observer, mark no links as dead, because that node cannot know which members are
-  // down.
-  const isDead = ({ b }: Link): boolean =>
-    observer === null && !['running', 'paused'].includes(cluster.state(b))
-  const isOwn = ({ a }: Link): boolean => a === (observer ?? cluster.selected)
+  const isDead = ({ b }: Link): boolean => !['running', 'paused'].includes(cluster.state(b))
+  const isOwn = ({ a }: Link): boolean => a === cluster.selected
   const others = links.filter((link) => !isOwn(link))
   const own = links.filter(isOwn)
   const thin = Math.sqrt(viewport.textScale)

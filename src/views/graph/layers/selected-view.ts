@@ -17,7 +17,7 @@ const PADDING = 4
 const TEXT_SIZE = 12
 
 export function selectedViewGroups(input: SceneInput, texts: () => readonly Box[]): Group[] {
-  const { cluster, level, viewport, observer, t } = input
+  const { cluster, level, viewport, t } = input
   const { lists, selected } = cluster
   if (!lists?.capacity || selected === null || level === 'table') return []
   const rows = (lists.wholeList(selected)?.members ?? []).map((member) => lists.row(selected, member))
@@ -37,8 +37,7 @@ export function selectedViewGroups(input: SceneInput, texts: () => readonly Box[
   })
   pen.text(lists.headings.value, WIDTH - PADDING, lineY(0), { ...right, ink: 'soft' })
   for (const [line, { member, value }] of sort(rows, (row) => Number(row.value)).entries()) {
-    // When viewing as one observer, mark no members as down, because that node cannot know which are.
-    const isDown = observer === null && lists.frame.up[member] !== 1
+    const isDown = lists.frame.up[member] !== 1
     const ink = isDown ? 'alarmText' : 'ink'
     const name = isDown ? t.overlay.deadMember(member) : cluster.name(member)
     pen.text(name, PADDING, lineY(line + 1), { size: TEXT_SIZE, ink })

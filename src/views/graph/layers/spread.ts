@@ -157,9 +157,9 @@ export function spreadLabel(input: SceneInput, spread: Spread, node: number): Ti
  * note instead.
  */
 export function spreadLabelShapes(input: SceneInput, node: number): Shape[] | null {
-  const { cluster, level, observer, scale, t } = input
+  const { cluster, level, scale, t } = input
   const { spread, lists } = cluster
-  if (!spread || level === 'table' || observer !== null || cluster.state(node) !== 'running') return null
+  if (!spread || level === 'table' || cluster.state(node) !== 'running') return null
   const label = spreadLabel(input, spread, node)
   const box = listBoxOf(input, node)
   // The root of the tree has arrows on all sides, which a label would cover.

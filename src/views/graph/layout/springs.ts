@@ -78,9 +78,9 @@ export function springsOf(
   const exits = new Map([...outliers].map((node) => [node, exitOf(cluster, node, homes, [...outliers])]))
 
   // On a ring, the springs push an outlier straight outwards. In other shapes they push from opposite sides
-  // and cancel out, and a node that has not started has no springs. In those cases, move the node's anchor
-  // outside instead.
-  const isMeshRing = cluster.topology.shape === 'mesh' && !isRigid
+  // and cancel out, a single observer's spring pushes sideways, and a node that has not started has no springs.
+  // In those cases, move the node's anchor outside instead.
+  const isMeshRing = cluster.topology.shape === 'mesh' && !isRigid && !cluster.viewpoint
   const isAnchoredOutside = (node: number): boolean =>
     outliers.has(node) && (!isMeshRing || cluster.state(node) === 'absent')
   const anchors = homes.map((home, node): Anchor => {

@@ -1,6 +1,4 @@
-/**
- * Builds the label for an entry's belief. Used by the tables, and when the cluster is viewed as one observer.
- */
+/** Builds the label for an entry's belief in a table. */
 import type { Messages } from '../../../locales/index.ts'
 import type { MemberListRow, MemberLists } from '../../../model/lists/member-lists.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'

@@ -1,0 +1,41 @@
+/** View as: whose knowledge the page shows, and whether it hides the truth. */
+
+import { tableOf } from '../sim/core/members/holding.ts'
+import { err, type Result } from '../sim/core/result.ts'
+import type { Registry } from '../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
+import type { RunState } from './state.ts'
+import type { Watched } from './store.ts'
+import type { ViewStateStore } from './view-state.ts'
+
+interface Source {
+  readonly store: Watched<RunState>
+  readonly viewState: ViewStateStore
+  readonly registry: Registry
+}
+
+/** Returns the node that the cluster is viewed as. It is null if the recording holds no member list for that node. */
+export function observerOf({ store, viewState, registry }: Source): number | null {
+  const { observer } = viewState.get()
+  const { kind, replay, scenario } = store.get()
+  if (observer === null || observer >= scenario.nodes || kind !== 'trace' || replay) return null
+  return tableOf(scenarioDeclaration(scenario, registry)) ? null : observer
+}
+
+export function isTruthHidden(run: Source): boolean {
+  return run.viewState.get().hideTruth && observerOf(run) !== null
+}
+
+/** Views the cluster as a node, with the truth hidden. Null shows all nodes again. */
+export function viewAs({ viewState }: Source, observer: number | null): void {
+  // One node cannot know how far an update has spread.
+  if (observer !== null) viewState.dispatch({ type: 'follow', update: null })
+  viewState.set({ observer, hideTruth: observer !== null })
+}
+
+/** For a command that would give the truth away. While that is hidden, this says so and returns true. */
+export function refusesForSecrecy(run: Source & { reportError(result: Result<never>): unknown }): boolean {
+  if (!isTruthHidden(run)) return false
+  run.reportError(err('truth-hidden'))
+  return true
+}
