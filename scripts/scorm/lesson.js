@@ -15,6 +15,10 @@ const DONE_KEY = 'gossip-playground-lessons'
 const ANSWERS_PREFIX = 'gossip-playground-answered-'
 /** Whose progress the browser's storage holds. */
 const STUDENT_KEY = 'gossip-playground-student'
+/** The answers that no platform holds, by the student who has left them in this browser. */
+const SET_ASIDE_PREFIX = 'gossip-playground-set-aside-'
+/** What was typed in this tab, such as the answers to an exercise. */
+const TYPED_PREFIX = 'gossip-playground-typed-'
 
 /**
  * Finds the SCORM API object on an ancestor of this window or of its opener. Returns null if there is none.
@@ -42,6 +46,8 @@ const attempt = (work) => {
 const namesIn = (list) => (Array.isArray(list) ? list.filter((name) => /^[\w-]+$/.test(name)) : [])
 const readStored = (key) => attempt(() => JSON.parse(localStorage.getItem(key)))
 const writeStored = (key, value) => attempt(() => localStorage.setItem(key, JSON.stringify(value)))
+
+const keysIn = (storage, prefix) => Object.keys(storage).filter((key) => key.startsWith(prefix))
 
 /** Formats a duration as SCORM's hours, minutes and seconds. */
 const formatDuration = (ms) => {
@@ -101,6 +107,20 @@ const restoreUnsentEdits = () => {
   }
 }
 
+/** Answers to the lecture and to teachers' lessons are only in this browser, so they are kept for their student's return. */
+const changeStudent = (previous, student) => {
+  const keys = keysIn(localStorage, ANSWERS_PREFIX).filter(
+    (key) => !lessons.includes(key.slice(ANSWERS_PREFIX.length)),
+  )
+  const left = Object.fromEntries(keys.map((key) => [key, readStored(key)]))
+  for (const key of keys) localStorage.removeItem(key)
+  if (keys.length > 0) writeStored(SET_ASIDE_PREFIX + previous, left)
+  const own = readStored(SET_ASIDE_PREFIX + student) ?? {}
+  localStorage.removeItem(SET_ASIDE_PREFIX + student)
+  for (const [key, record] of Object.entries(own)) writeStored(key, record)
+  for (const key of keysIn(sessionStorage, TYPED_PREFIX)) sessionStorage.removeItem(key)
+}
+
 /** Merges the platform's record with the browser's, and gives the result to the page. */
 const resume = () => {
   launchData = String(platform.LMSGetValue(SUSPEND_DATA))
@@ -112,10 +132,11 @@ const resume = () => {
   Object.assign(answers, accepted.answers)
   // On a shared computer, nobody gets the credit of the student before.
   const student = platform.LMSGetValue('cmi.core.student_id')
-  if ((readStored(STUDENT_KEY) ?? student) === student) {
+  const previous = readStored(STUDENT_KEY) ?? student
+  if (previous === student) {
     restoreUnsentEdits()
     readBrowser()
-  }
+  } else attempt(() => changeStudent(previous, student))
   writeStored(STUDENT_KEY, student)
   writeStored(DONE_KEY, [...done])
   for (const name of lessons) {

@@ -19,8 +19,21 @@ const unpack = async (...args: Parameters<typeof coursePackage>) =>
 const files = await unpack('en', {})
 const script = files['course.js'] + readFileSync(inProject('scripts/scorm/lesson.js'), 'utf8')
 
+const asStorage = (items: Map<string, string>) => ({
+  ...Object.fromEntries(items),
+  getItem: (key: string) => items.get(key) ?? null,
+  setItem: (key: string, value: string) => items.set(key, value),
+  removeItem: (key: string) => items.delete(key),
+})
+
 /** `storage` is null where the browser blocks it. */
-function launch(search: string, storage: Map<string, string> | null, record = { core: {} }, student = 'ada') {
+function launch(
+  search: string,
+  storage: Map<string, string> | null,
+  record = { core: {} },
+  student = 'ada',
+  tab = new Map(),
+) {
   const api = new Scorm12API({ logLevel: 5 })
   api.loadFromJSON({ cmi: { ...record, core: { ...record.core, student_id: student } } })
   const errors: string[] = []
@@ -37,11 +50,8 @@ function launch(search: string, storage: Map<string, string> | null, record = { 
     window: { API: api },
     location: { search },
     document: { querySelector: (tag: string) => (tag === 'iframe' ? frame : notice) },
-    localStorage: storage && {
-      getItem: (key: string) => storage.get(key) ?? null,
-      setItem: (key: string, value: string) => storage.set(key, value),
-      removeItem: (key: string) => storage.delete(key),
-    },
+    localStorage: storage && asStorage(storage),
+    sessionStorage: asStorage(tab),
     URLSearchParams,
     TextEncoder,
     addEventListener: (type: string, listener: unknown) => listeners.set(type, listener),
@@ -113,6 +123,25 @@ test.each([new Map(), null])('everything finished is an objective, once (storage
   expect(Object.values(objectives)).toMatchObject(
     ['watchman', 'completeness', 'challenge-text-mute'].map((id) => ({ id, status: 'completed' })),
   )
+})
+
+test('answers that only the browser holds are hidden from the next student, and return with their own', () => {
+  const storage = new Map()
+  const tab = new Map([['gossip-playground-typed-exercise-merge 7', '{}']])
+  const keys = [`${ANSWERS}lecture`, `${ANSWERS}own-1f2e`]
+  const recordOf = (guess: number) =>
+    JSON.stringify({ savedAt: 1, answers: [{ guess: [guess], figures: {} }] })
+  const seenBy = (student: string) => {
+    launch('?lesson=clock', storage, undefined, student, tab).stop()
+    return keys.map((key) => storage.get(key))
+  }
+  seenBy('ada')
+  for (const key of keys) storage.set(key, recordOf(1))
+  expect([seenBy('ada'), tab.size]).toEqual([[recordOf(1), recordOf(1)], 1])
+  expect([seenBy('bob'), tab.size]).toEqual([[undefined, undefined], 0])
+  storage.set(keys[0], recordOf(2))
+  expect(seenBy('ada')).toEqual([recordOf(1), recordOf(1)])
+  expect(seenBy('bob')).toEqual([recordOf(2), undefined])
 })
 
 test('a lesson finished in another entry or package is credited, but not to another student', () => {
