@@ -138,3 +138,28 @@ test('the playground’s cluster gets a timeout, in view with its chart, and one
   await answer.getByRole('link', { name: 'Try it in the playground' }).click()
   await expect(page.getByText(/^from the crash until all presumed n\d+ dead/)).toBeVisible()
 })
+
+test('a chosen system survives a reload, and is refused if the text configures another', async ({ page }) => {
+  const text = page.getByLabel('Your configuration')
+  const system = page.getByRole('combobox', { name: 'System' })
+  const current = page.locator('.timeout-current')
+  await openPage(page, '/?page=experiments&at=timeout')
+  await text.fill('gossip_lan {\n  suspicion_mult = 2\n}')
+  await system.selectOption({ label: 'Consul WAN' })
+  const chosen = await system.inputValue()
+  await page.reload()
+  await expect(page.getByText('Also found: Consul LAN')).toBeVisible()
+  await expect(system).toHaveValue(chosen)
+
+  await system.selectOption('redis')
+  await expect(text).toHaveAccessibleDescription(/^The text configures Consul LAN, not Redis/)
+  await expect(current).toBeHidden()
+  await page.getByRole('button', { name: 'Measure', exact: true }).click()
+  await expect(page.getByRole('alert')).toHaveText('Correct the marked fields first.')
+  await system.selectOption({ label: 'Consul LAN' })
+  await expect(page.getByRole('row', { name: 'suspicion_mult 2 line 2' })).toBeVisible()
+  // A file that sets no gossip setting is still another system's.
+  await text.fill('datacenter = "dc1"\ndata_dir = "/opt/consul"')
+  await system.selectOption('redis')
+  await expect(text).toHaveAccessibleDescription(/^The text configures Consul LAN, not Redis/)
+})

@@ -9,7 +9,8 @@ import type { FormState } from './form-state.ts'
 const keptPlan = typedWork<NonNullable<FormState['draft']>>('plan')
 const keptQuestion = typedWork<Omit<TimeoutQuestion, 'system'> & { readonly systemId: string }>('advisor')
 
-export const keptConfig = typedWork<{ readonly text: string; readonly chosenId: string | undefined }>(
+/** The pasted text, and the system that it was read for. */
+export const keptConfig = typedWork<{ readonly text: string; readonly systemId: string | undefined }>(
   'configuration',
   ({ text }) => ({ name: 'configuration.txt', text }),
 )
@@ -24,7 +25,9 @@ export function keepForms({ forms }: Page): void {
   })
   watchPart(forms, 'draft', (draft) => keptPlan.write(draft ?? undefined))
   watchPart(forms, 'pasted', (pasted) => {
-    keptConfig.write(pasted?.text ? { text: pasted.text, chosenId: pasted.chosenId } : undefined)
+    const isRead = pasted?.config.systems.length && !pasted.reading
+    const systemId = isRead ? forms.get().question?.system.id : pasted?.chosenId
+    keptConfig.write(pasted?.text ? { text: pasted.text, systemId } : undefined)
     keepQuestion(forms)
   })
 }

@@ -23,6 +23,7 @@ import {
 import type { FoundSetting } from '../../interop/config/precedence.ts'
 import {
   type Config,
+  mismatchOf,
   NO_CONFIG,
   productName,
   readConfig,
@@ -105,19 +106,14 @@ async function run(path: string | undefined, options: Options, context: Context)
   const system = SYSTEMS.find((one) => one.id === id) ?? config.systems[0]?.system
   if (system === undefined)
     throw new CliError('Give a configuration file, or --system to start from its defaults.')
+  const other = mismatchOf(config, system)
+  if (other)
+    throw new CliError(
+      `The file configures ${productName(other, config)}, not ${system.name}. Use --system ${other.id}, or leave the file out.`,
+    )
   const reading = readingOf(config, system)
-  for (const one of config.systems) {
-    if (one === reading) continue
-    const [name, other] = [productName(one.system, config), one.system]
-    // One file serves both of Consul's pools. Any other system would be simulated without the file's settings.
-    const isOtherPool = [system, other].every((each) => each.id.startsWith('consul'))
-    const isCertain = one.found.length > 0 || other.settings === system.settings
-    if (!reading && !isOtherPool && isCertain)
-      throw new CliError(
-        `The file configures ${name}, not ${system.name}. Use --system ${other.id}, or leave the file out.`,
-      )
-    context.stderr(`note: The file also has ${name}. Use --system ${other.id} for it.\n`)
-  }
+  for (const { system: also } of config.systems.filter((one) => one !== reading))
+    context.stderr(`note: The file also has ${productName(also, config)}. Use --system ${also.id} for it.\n`)
   const settings = settingsOf(config, system)
   if (probeOutlastsInterval({ ...defaultSettings(system, LOCAL_REGISTRY), ...settings }))
     throw new CliError(timeout.errors.probeTimeout)

@@ -194,6 +194,14 @@ export function readingOf({ systems }: Config, system: System): FoundSystem | un
   )
 }
 
+/** Returns the system that a configuration is for, if that rules out advice on `system`. */
+export function mismatchOf(config: Config, system: System): System | undefined {
+  if (readingOf(config, system)) return undefined
+  const others = config.systems.map((one) => one.system)
+  // One file serves both of Consul's pools. Any other system would be simulated without the file's settings.
+  return others.find((other) => ![system, other].every(({ id }) => id.startsWith('consul')))
+}
+
 /** Returns the values that a configuration gives for a system. */
 export function settingsOf(config: Config, system: System): Settings {
   const found = readingOf(config, system)?.found ?? []

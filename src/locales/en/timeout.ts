@@ -128,6 +128,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       outOfRange: (line: number, key: string, minimum: string, maximum: string): string =>
         `Line ${line}: ${key} must be between ${minimum} and ${maximum}.`,
       probeTimeout: 'The probe timeout must not be longer than the probe interval. Set both.',
+      otherSystem: (found: string, chosen: string): string =>
+        `The text configures ${found}, not ${chosen}. Change the system, or clear the text.`,
       fields: 'Correct the marked fields first.',
       foreignPlan: 'This plan names no system, so there is no advice. You can still save its results.',
     },

@@ -94,6 +94,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       outOfRange: (line, key, minimum, maximum) =>
         `第 ${line} 行：${key} 必须在 ${minimum} 到 ${maximum} 之间。`,
       probeTimeout: '探测超时不能长于探测间隔。请同时设置这两项。',
+      otherSystem: (found, chosen) => `这段文本配置的是 ${found}，而不是 ${chosen}。请更改系统，或清空文本。`,
       fields: '请先更正标出的字段。',
       foreignPlan: '该计划没有指明系统，因此无法给出建议。你仍可保存其结果。',
     },

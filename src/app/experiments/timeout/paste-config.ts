@@ -1,5 +1,6 @@
 /** Fills in the advisor's form from the text of a configuration. */
 import { DEFAULT_QUESTION } from '../../../experiments/advisor/plan.ts'
+import type { System } from '../../../experiments/advisor/systems.ts'
 import { readConfigInWorker } from '../../../interop/config/page/read-in-worker.ts'
 import {
   type Config,
@@ -16,19 +17,20 @@ import type { FormState } from '../form-state.ts'
 const LONG_TEXT = 10_000
 const TYPING_PAUSE_MS = 300
 
-/** A text that identifies no system is read as `chosenId`'s. That choice stays while the text is edited. */
-export function pasteConfig(
-  forms: Store<FormState>,
-  text: string,
-  chosenId = forms.get().pasted?.chosenId,
-): void {
+/**
+ * Reads a text and selects its system, unless the user has just `chosen` one. For a text that identifies no system, that
+ * choice stays while the text is edited.
+ */
+export function pasteConfig(forms: Store<FormState>, text: string, chosen?: System): void {
+  const chosenId = chosen?.id ?? forms.get().pasted?.chosenId
+  const apply = (config: Config): void => applyConfig(forms, text, config, chosenId, chosen)
   forms.get().pasted?.reading?.abort()
   if (text.trim() === '') {
     applyConfig(forms, text, NO_CONFIG)
     return
   }
   if (text.length <= LONG_TEXT) {
-    applyConfig(forms, text, readConfig(text, chosenId), chosenId)
+    apply(readConfig(text, chosenId))
     return
   }
   const config = forms.get().pasted?.config ?? NO_CONFIG
@@ -36,13 +38,20 @@ export function pasteConfig(
   forms.set({ pasted: { text, config, chosenId, reading } })
   const { signal } = reading
   setTimeout(async () => {
-    if (!signal.aborted) applyConfig(forms, text, await readConfigInWorker(text, signal, chosenId), chosenId)
+    if (!signal.aborted) apply(await readConfigInWorker(text, signal, chosenId))
   }, TYPING_PAUSE_MS)
 }
 
-function applyConfig(forms: Store<FormState>, text: string, config: Config, chosenId?: string): void {
+function applyConfig(
+  forms: Store<FormState>,
+  text: string,
+  config: Config,
+  chosenId?: string,
+  chosen?: System,
+): void {
   const question = forms.get().question ?? DEFAULT_QUESTION
-  const { system } = readingOf(config, question.system) ? question : (config.systems[0] ?? question)
+  const detected = readingOf(config, question.system) ? question : (config.systems[0] ?? question)
+  const system = chosen ?? detected.system
   const identifiesSystem = config.systems.length > 0 && !needsNaming(config)
   forms.set({
     pasted: { text, config, chosenId: identifiesSystem ? undefined : chosenId },

@@ -13,6 +13,7 @@ import { planText, readPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
 import {
   type Config,
+  mismatchOf,
   NO_CONFIG,
   needsNaming,
   productName,
@@ -50,7 +51,12 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
   useEffect(() => {
     // Reading the text needs the parsers, which load with this form.
     const kept = page.forms.get().pasted ? undefined : keptConfig.read()
-    if (kept) pasteConfig(page.forms, kept.text, kept.chosenId)
+    if (kept)
+      pasteConfig(
+        page.forms,
+        kept.text,
+        SYSTEMS.find((one) => one.id === kept.systemId),
+      )
   }, [page])
   const change = (part: Partial<TimeoutQuestion>): void => {
     setRejection(null)
@@ -64,6 +70,8 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
   const needsSystem = config.systems.length === 0 && needsNaming(config)
   const errors = config.errors.map((error) => describeConfigError(error, messages))
   const warnings = new Set(config.warnings.map((warning) => describeConfigWarning(warning, messages)))
+  const other = isReading ? undefined : mismatchOf(config, question.system)
+  if (other) errors.push(timeout.errors.otherSystem(productName(other, config), question.system.name))
   if (probeOutlastsInterval({ ...defaultSettings(question.system, registry), ...question.settings }))
     errors.push(timeout.errors.probeTimeout)
   const submit = (): string | null => {
@@ -124,7 +132,7 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
             onChange={({ target }) => {
               const system = SYSTEMS.find((one) => one.id === target.value) as System
               change({ system, settings: settingsOf(config, system) })
-              if (pasted && (needsSystem || pasted.chosenId)) pasteConfig(page.forms, pasted.text, system.id)
+              if (pasted) pasteConfig(page.forms, pasted.text, system)
             }}
           >
             {/* Without a blank option, the system that is already selected could not be chosen. */}
@@ -135,7 +143,9 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
               </option>
             ))}
           </select>
-          {!needsSystem && <CurrentSettings question={question} config={config} registry={registry} />}
+          {!needsSystem && !other && (
+            <CurrentSettings question={question} config={config} registry={registry} />
+          )}
         </div>
       </section>
       {FIELDS.map((name) => (
