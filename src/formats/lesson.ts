@@ -7,7 +7,7 @@ import { IMPLIED_EDITION } from '../migrations/default-timeouts.ts'
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
 import { FURTHEST_TICK } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
-import { fitsDecimals, roundTo, smallestStep } from '../sim/core/math/decimals.ts'
+import { roundTo, smallestStep } from '../sim/core/math/decimals.ts'
 import { readNumber } from '../sim/core/parameters/parameter.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
@@ -296,13 +296,6 @@ function readAnswerNumber(field: Field, minimum: number, maximum: number): numbe
     readQuietly(field, (quiet) => readWhole(quiet, { minimum, maximum })) ??
     check(field, readNumber(spec, cleanNumber(required(field), spec)))
   )
-}
-
-/** Returns the step of a number form's slider: the largest of 1, 0.1 and so on that reaches all these numbers. */
-export function stepFor(...numbers: readonly number[]): number {
-  let decimals = 0
-  while (decimals < MAX_DECIMALS && !numbers.every((number) => fitsDecimals(number, decimals))) decimals++
-  return smallestStep(decimals)
 }
 
 function readNode(field: Field, nodes: number): number {

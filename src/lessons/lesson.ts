@@ -200,13 +200,14 @@ export interface CurveForm {
   readonly nodes: number
 }
 
-/** One number on a slider. */
+/** One number, on a slider unless it is typed. */
 export interface NumberForm {
   readonly kind: 'number'
   readonly unit: FigureUnit
   readonly minimum: number
   readonly maximum: number
   readonly step: number
+  readonly isTyped?: boolean
 }
 
 /** Multiple choice. The answer is an index into the text's `choices`. */

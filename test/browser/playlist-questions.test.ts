@@ -17,13 +17,15 @@ test('a right number with decimals reaches the student, and is marked', async ({
   await button(page, 'Share playlist').click()
   const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
   for (const [guess, mark] of [
-    ['1.6', 'You said 1.6. It is too high.'],
+    ['1.51', 'You said 1.51. It is too high.'],
     ['1.5', 'You said 1.5. Correct'],
   ]) {
     await page.evaluate(() => localStorage.clear())
     await page.goto('about:blank')
     await page.goto(link)
-    await page.getByRole('slider', { name: 'Your prediction' }).fill(guess)
+    await page.getByRole('spinbutton', { name: 'Your prediction' }).fill(guess)
+    await page.reload()
+    await expect(page.getByRole('spinbutton', { name: 'Your prediction' })).toHaveValue(guess)
     await page.locator('.lesson-foot .prime').click()
     await expect(page.getByText('The answer is 1.5.')).toBeVisible()
     await expect(page.getByText(mark)).toBeVisible()

@@ -4,9 +4,9 @@ import { attempt, rootField } from '../../../formats/field.ts'
 import {
   type AnswerFormJson,
   type LessonJson,
+  MAX_DECIMALS,
   type QuestionJson,
   readWrittenLesson,
-  stepFor,
 } from '../../../formats/lesson.ts'
 import {
   type Answer,
@@ -23,6 +23,7 @@ import { mayDifferSince } from '../../../migrations/corrections.ts'
 import { comparisonMayDiffer } from '../../../session/comparison/corrected-comparison.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
 import { type Inflate, LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
+import { smallestStep } from '../../../sim/core/math/decimals.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
 import { err, type InputError, type Result } from '../../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
@@ -121,7 +122,10 @@ function toForm(form: AnswerFormJson | undefined): AnswerForm {
       return { kind: 'choice', choices: form.answers.length }
     case 'number': {
       const { minimum, maximum, right } = form
-      return { kind: 'number', unit: 'count', minimum, maximum, step: stepFor(minimum, maximum, right) }
+      // A slider would have too many steps, and their size would give away the number of decimals.
+      const isTyped = ![minimum, maximum, right].every(Number.isInteger)
+      const step = smallestStep(isTyped ? MAX_DECIMALS : 0)
+      return { kind: 'number', unit: 'count', minimum, maximum, step, isTyped }
     }
     case 'nodes':
       return { kind: 'nodes', except: [] }

@@ -9,7 +9,6 @@ import {
   MAX_ROUNDS,
   MAX_TEXT_LENGTH,
   type QuestionJson,
-  stepFor,
 } from '../../../formats/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { roundsSpec } from '../../../model/rounds-input.ts'
@@ -138,9 +137,9 @@ const NEW_FORMS: Readonly<Record<'aloud' | 'choice' | 'number' | 'nodes', Answer
 }
 type Kind = keyof typeof NEW_FORMS
 
-/** The range of the students' slider. */
+/** The range of the students' answers. */
 function rangeFor(right: number) {
-  return { minimum: 0, maximum: Math.max(10 * stepFor(right), Math.ceil(right * 3)) }
+  return { minimum: 0, maximum: Math.max(10, Math.ceil(right * 3)) }
 }
 
 /** How the question is answered, and the right answer. */

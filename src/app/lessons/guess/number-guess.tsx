@@ -1,18 +1,22 @@
 /** The guess input for a number. */
 import './guess.css'
 import { ticks } from 'd3'
+import { useId } from 'react'
+import { MAX_DECIMALS } from '../../../formats/lesson.ts'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
 import { toleranceOf } from '../../../lessons/tolerance.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { NumberField } from '../../../views/fields/number-field.tsx'
 import type { GuessProps } from './guess-props.ts'
 
 /** The number of dots that fit in a stack at their full height. */
 const FULL_STACK = 15
 
-/** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
+/** A slider or a field. Afterwards a scale shows this run's answer and those of the runs with other seeds. */
 export function NumberGuess(props: GuessProps<NumberForm>) {
   const { form, isEstimate, mistakes = [], texts, guess, truth, isOver, others, change } = props
   const { lessons, steps } = useMessages()
+  const id = useId()
   const { step, unit } = form
   const [value] = guess ?? []
   const happened = truth?.[0]
@@ -37,6 +41,20 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   const tickLabel = lessons.units[unit === 'ms' || unit === 'percent' ? unit : 'count']
   const dots = stackDots(others)
   const tallest = Math.max(FULL_STACK, ...dots.map(({ below }) => below + 1))
+  if (change && form.isTyped)
+    return (
+      <div className="lesson-answer">
+        <label htmlFor={id}>{lessons.slider}</label>
+        <NumberField
+          id={id}
+          optional
+          keptAs="prediction"
+          spec={{ minimum, maximum, decimals: MAX_DECIMALS }}
+          value={value ?? Number.NaN}
+          change={(typed) => change(Number.isNaN(typed) ? [] : [typed])}
+        />
+      </div>
+    )
   return (
     <div className="number-guess">
       {(change || value !== undefined) && (

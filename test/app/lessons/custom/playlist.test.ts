@@ -107,14 +107,14 @@ describe('a stop', () => {
   })
 
   test.each([
-    [{ minimum: 0, maximum: 5, right: 1.5 }, 1.5, 0.1],
+    [{ minimum: 0, maximum: 5, right: 1.5 }, 1.5, 0.001],
     [{ minimum: 0, maximum: 10, right: '0,125' }, 0.125, 0.001],
-    [{ minimum: 0.25, maximum: 0.75, right: 0.5 }, 0.5, 0.01],
+    [{ minimum: 0.25, maximum: 0.75, right: 0.5 }, 0.5, 0.001],
     [{ minimum: 0, maximum: 5000, right: '1,500' }, 1500, 1],
-  ])('with the number form %j has the answer %d, on a slider with steps of %d', (numbers, right, step) => {
+  ])('with the number form %j has the answer %d, in steps of %d', (numbers, right, step) => {
     const { lesson, written } = read({ ...still, question: 'q', form: { kind: 'number', ...numbers } })
     expect(written.questions[0].form).toMatchObject({ right })
-    expect(lesson.questions[0].form).toMatchObject({ step })
+    expect(lesson.questions[0].form).toMatchObject({ step, isTyped: step < 1 })
   })
 
   test('may stand between two ticks, also if that is written as text', () => {
