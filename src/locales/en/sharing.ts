@@ -37,7 +37,8 @@ export const enSharing = (format: Format) => ({
     experimentHelp: 'The link contains the plan. It runs the experiment again, with the same results.',
     lessonHelp: 'The link contains every stop and its run. Nothing is uploaded.',
     lessonFileHelp: 'To open the file, drop it on the page.',
-    onlyHere: 'This link works on this computer only. For others, save a file.',
+    onlyHere: 'This link works on this computer only.',
+    onlyHereOrFile: 'This link works on this computer only. For others, save a file.',
     options: {
       caption: 'With a caption',
       fromStart: 'From the start',

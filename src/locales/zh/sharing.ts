@@ -35,7 +35,8 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
     experimentHelp: '链接包含实验计划，打开后会重新运行实验并得到相同的结果。',
     lessonHelp: '链接包含所有片段及其运行，不会上传任何内容。',
     lessonFileHelp: '将文件拖放到页面即可打开。',
-    onlyHere: '此链接只能在本机打开。要发给别人，请保存为文件。',
+    onlyHere: '此链接只能在本机打开。',
+    onlyHereOrFile: '此链接只能在本机打开。要发给别人，请保存为文件。',
     options: {
       caption: '附上说明',
       fromStart: '从头开始',

@@ -23,6 +23,8 @@ interface Props {
   readonly link: string
   /** What the link opens. */
   readonly help: string
+  /** Whether the dialog offers the same as a file. */
+  readonly hasFile: boolean
   /** The link's options. */
   readonly options?: ReactNode
 }
@@ -31,7 +33,7 @@ interface Props {
 const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
 
 /** Shows a link as text, and offers its QR code. */
-export function ShareLink({ link: plain, help, options }: Props) {
+export function ShareLink({ link: plain, help, hasFile, options }: Props) {
   const { share } = useMessages().recording
   const link = useMemo(() => shortenLink(plain), [plain])
   return (
@@ -39,7 +41,7 @@ export function ShareLink({ link: plain, help, options }: Props) {
       <section>
         <h3>{share.link}</h3>
         <p className="hint">{help}</p>
-        {LOCAL_URL.test(link) && <p className="note">{share.onlyHere}</p>}
+        {LOCAL_URL.test(link) && <p className="note">{hasFile ? share.onlyHereOrFile : share.onlyHere}</p>}
         <CopyLine label={share.link} text={link} copy={share.copy} />
         {options}
       </section>

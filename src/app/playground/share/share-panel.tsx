@@ -73,7 +73,11 @@ function SharePage() {
   const link = pageUrl(page.route.get()).href
   return (
     <>
-      <ShareLink link={link} help={isExperiment ? share.experimentHelp : share.pageHelp} />
+      <ShareLink
+        link={link}
+        help={isExperiment ? share.experimentHelp : share.pageHelp}
+        hasFile={isExperiment}
+      />
       {isExperiment && <ResultDownloads progress={progress} />}
       <ShareEmbed link={link} />
     </>
@@ -105,7 +109,7 @@ function ShareLesson({ link, help, file }: ShareLessonProps) {
   const save = (): void => download('playlist.json', [JSON.stringify(file, null, 2)], 'application/json')
   return (
     <>
-      <ShareLink link={link} help={help} />
+      <ShareLink link={link} help={help} hasFile={file !== null} />
       <ShareEmbed link={link} />
       {file && (
         <SharePart heading={recording.share.file}>
@@ -137,6 +141,7 @@ function ShareRun({ run }: RunProps) {
         <ShareLink
           link={link.value}
           help={recording.share.linkHelp}
+          hasFile
           options={<ShareOptions run={run} value={options} change={setOptions} />}
         />
       ) : (
