@@ -110,20 +110,32 @@ test('the node that the teacher selected is not the student’s answer', async (
   await expect(chosen).toContainText('n3')
 })
 
-test('what a student has not submitted survives a reload, and is not handed in', async ({ page }) => {
+test('a tab that was left open does not bring its older prediction back', async ({ page, context }) => {
   await openPage(page, '/?lesson=rumour')
+  await run(page, 20)
+  const other = await context.newPage()
+  await openPage(other, '/?lesson=rumour')
+  await run(other, 5)
+  await other.close()
+  await press(page, 'Why?', 'Continue')
+  await openPage(page, '/?lesson=rumour&at=3-ask')
+  expect(await copyAnswers(page)).toContain('You said 5 rounds.')
+})
+
+test('neither a class’s vote nor a prediction that was not run is handed in', async ({ page }) => {
+  await openPage(page, '/?lesson=rumour')
+  await waitForPicture(page)
+  await page.keyboard.press('p')
   await slider(page).fill('20')
+  await page.locator('.lesson-foot .prime').click()
+  await expect(slider(page)).toBeHidden()
   await page.reload()
-  await expect(slider(page)).toHaveAttribute('aria-valuetext', '20 rounds')
+  await expect(page.locator('.lesson')).toContainText(/You said 20.rounds/)
+  await page.keyboard.press('p')
+  await press(page, '‹ Back')
+  await slider(page).fill('7')
   await openPage(page, '/?lesson=rumour&at=3-ask')
   expect(await copyAnswers(page)).not.toContain('You said')
-
-  await openPage(page, '/?lesson=challenge-undead')
-  const card = page.getByRole('form', { name: 'Actions' })
-  await card.getByRole('radio', { name: 'Pause' }).check()
-  await card.getByLabel('Duration').fill('37')
-  await page.reload()
-  await expect(card.getByLabel('Duration')).toHaveValue('37')
 })
 
 test('Share offers the open lesson from its start, and its run second', async ({ page }) => {
@@ -137,6 +149,7 @@ test('Share offers the open lesson from its start, and its run second', async ({
   await press(page, 'Show the answer', 'Share')
   const { origin, hash } = new URL(page.url())
   await expect(link).toHaveValue(`${origin}/?lesson=own${hash}`)
+  await expect(page.getByText('this computer only')).toContainText('save a file')
   await page.locator('.share-part > summary', { hasText: 'File' }).click()
   const downloading = page.waitForEvent('download')
   await press(page, 'Save as a file')
@@ -147,4 +160,5 @@ test('Share offers the open lesson from its start, and its run second', async ({
   await openPage(page, '/?lesson=clock&at=2-why')
   await press(page, 'Share')
   await expect(link).toHaveValue(`${origin}/?lesson=clock`)
+  await expect(page.getByText('this computer only')).not.toContainText('file')
 })

@@ -5,6 +5,31 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 type Step = (page: Page) => Promise<unknown>
 
+/** How a field is filled in, and how it shows that. */
+interface Entry {
+  enter(field: Locator): Promise<void>
+  check(field: Locator): Promise<void>
+}
+
+const textOf = (field: Locator) =>
+  field.evaluate((element: HTMLInputElement) => element.value ?? element.textContent)
+
+const typed = (text: string): Entry => ({
+  enter: (field) => field.fill(text),
+  check: (field) => expect.poll(() => textOf(field)).toBe(text),
+})
+const CHECKED: Entry = { enter: (field) => field.check(), check: (field) => expect(field).toBeChecked() }
+const PRESSED: Entry = {
+  enter: (field) => field.click(),
+  check: (field) => expect(field).toHaveAttribute('aria-pressed', 'true'),
+}
+const RAISED_CURVE: Entry = {
+  async enter(field) {
+    for (const key of ['ArrowUp', 'ArrowUp']) await field.press(key)
+  },
+  check: (field) => expect(field).toHaveAttribute('aria-valuetext', /\b3.nodes/),
+}
+
 interface Place {
   readonly name: string
   readonly address?: string
@@ -12,8 +37,8 @@ interface Place {
   readonly prepare?: Step
   /** Brings the fields on screen, also after the reload. */
   readonly show?: Step
-  /** Each field's label or locator, and what is typed into it. The last one keeps the focus. */
-  readonly fields: readonly (readonly [string | ((page: Page) => Locator), string])[]
+  /** Each field's label or locator, and what is entered in it. The last one keeps the focus. */
+  readonly fields: readonly (readonly [string | ((page: Page) => Locator), string | Entry])[]
 }
 
 const press = (name: string | RegExp) => (page: Page) =>
@@ -23,6 +48,21 @@ const inDialog = (label: string) => (page: Page) =>
 
 const scriptEditor = (page: Page) => page.getByRole('textbox', { name: 'Script editor' })
 const kill = (page: Page) => call(page, 'act', { kind: 'kill', node: 3 })
+
+const byRole = (role: Parameters<Page['getByRole']>[0], name: string) => (page: Page) =>
+  page.getByRole(role, { name, exact: true })
+const inActions = (label: string) => (page: Page) =>
+  page.getByRole('form', { name: 'Actions' }).getByLabel(label)
+
+const inLesson = (name: string, lesson: string, ...fields: Place['fields']): Place => ({
+  name,
+  address: `/?lesson=${lesson}`,
+  async show(page) {
+    await expect(page.locator('.lesson')).toBeVisible()
+    await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
+  },
+  fields,
+})
 
 const addQuestion = (kind: string) => async (page: Page) => {
   await press('Add this moment')(page)
@@ -73,11 +113,29 @@ const PLACES: readonly Place[] = [
     address: '/?page=worksheet&at=7',
     fields: [[(page) => page.locator('.worksheet-controls').getByRole('textbox'), 'week-']],
   },
-  {
-    name: 'a lesson’s task',
-    address: '/?lesson=rumour&at=3-ask',
-    fields: [[(page) => page.getByRole('textbox', { name: 'Your answer' }), '9 rounds, perh']],
-  },
+  inLesson('a predicted number', 'rumour', [byRole('slider', 'Your prediction'), '20']),
+  inLesson('a predicted choice', 'noticing', [(page) => page.locator('.choice-guess input').last(), CHECKED]),
+  inLesson('a predicted node', 'noticing&at=2-ask', [
+    (page) => page.locator('.nodes-guess button:enabled').last(),
+    PRESSED,
+  ]),
+  inLesson('a predicted curve', 'rumour&at=2-ask', [
+    (page) => page.getByRole('slider', { name: 'Your curve' }),
+    RAISED_CURVE,
+  ]),
+  inLesson('half a predicted order', 'suspicion', [
+    (page) => page.locator('.order-guess button').last(),
+    PRESSED,
+  ]),
+  inLesson('a task’s text', 'topology&at=3-ask', [byRole('textbox', 'Your answer'), 'The ring, beca']),
+  inLesson('a task’s number', 'rumour&at=3-ask', [byRole('textbox', 'Your answer'), '9 rounds, perh']),
+  inLesson('a task’s yes or no', 'clock&at=3-ask', [byRole('radio', 'Yes'), CHECKED]),
+  inLesson(
+    'a challenge’s action',
+    'challenge-undead',
+    [byRole('radio', 'Pause'), CHECKED],
+    [inActions('Duration'), '37'],
+  ),
   {
     name: 'a new experiment',
     address: '/?page=experiments&at=custom',
@@ -149,23 +207,38 @@ const PLACES: readonly Place[] = [
   },
 ]
 
-const textOf = (field: Locator) =>
-  field.evaluate((element: HTMLInputElement) => element.value ?? element.textContent)
-
 for (const { name, address, prepare, show, fields } of PLACES)
   test(`a reload keeps what was typed in ${name}`, async ({ page }) => {
-    const typed = fields.map(([field, text]) => ({
+    const entries = fields.map(([field, entry]) => ({
       field: typeof field === 'string' ? page.getByLabel(field, { exact: true }) : field(page),
-      text,
+      entry: typeof entry === 'string' ? typed(entry) : entry,
     }))
     await openPage(page, address)
     await prepare?.(page)
     await show?.(page)
-    for (const { field, text } of typed) await field.fill(text)
+    for (const { field, entry } of entries) await entry.enter(field)
     await page.reload()
     await show?.(page)
-    for (const { field, text } of typed) await expect.poll(() => textOf(field)).toBe(text)
+    for (const { field, entry } of entries) await entry.check(field)
   })
+
+test('a reload keeps the run that the student has made in a lesson’s task', async ({ page }) => {
+  const slider = page.locator('[data-setting] input[type=range]').first()
+  const ready = () => expect(page.locator('.page:not([data-preparing]) .lesson-task')).toBeVisible()
+  await openPage(page, '/?lesson=pause&at=2-ask')
+  await ready()
+  const original = await slider.getAttribute('aria-valuetext')
+  await slider.press('End')
+  await expect(slider).not.toHaveAttribute('aria-valuetext', original)
+  await call(page, 'step', 3)
+  const changed = await slider.getAttribute('aria-valuetext')
+  await page.reload()
+  await ready()
+  await expect(slider).toHaveAttribute('aria-valuetext', changed)
+  await press('‹ Back')(page)
+  await expect(page.locator('.page:not([data-preparing]) .lesson-why')).toBeVisible()
+  await expect(page.locator('.lesson-away')).toBeHidden()
+})
 
 test('closing a dialog discards its changes, also those from before a reload', async ({ page }) => {
   const nodes = inDialog('Nodes')(page)

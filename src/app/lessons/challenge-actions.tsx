@@ -1,10 +1,11 @@
 /** The actions on a challenge's card, made of the fault menu's fields. */
-import { type FormEvent, useEffect, useState } from 'react'
+import type { FormEvent } from 'react'
 import type { Offer } from '../../lessons/challenge.ts'
 import { CHALLENGE_CARD } from '../../locales/challenges.ts'
 import { actionLabel, lookUpLabel } from '../../locales/label.ts'
 import { faultsInForce } from '../../model/faults-in-force.ts'
 import { useLive, useRun } from '../../model/use-run.ts'
+import { useTypedInDialog } from '../../model/use-typed.ts'
 import type { RunProps } from '../../session/session.ts'
 import { readAction } from '../../sim/core/scenario.ts'
 import { Choices } from '../../ui/controls/choices.tsx'
@@ -14,7 +15,6 @@ import { useMessages } from '../../ui/messages.ts'
 import type { FaultDraft } from '../playground/faults/fault-draft.ts'
 import { FaultField } from '../playground/faults/fault-field.tsx'
 import { type DraftValue, parseDraftNumber } from '../playground/settings/settings-draft.ts'
-import { readUnsubmitted, storeUnsubmitted } from './unsubmitted.ts'
 
 interface Props extends RunProps {
   /** The challenge's name in the address. */
@@ -39,11 +39,7 @@ export function ChallengeActions({ run, lesson, offers, isUsedUp, isLost, isSetu
   const t = useMessages()
   const card = CHALLENGE_CARD[t.language]
   const { nodes, params } = useRun(run, (state) => state.scenario)
-  const [entered, setEntered] = useState<Entered>(() => Object(readUnsubmitted(lesson)))
-  useEffect(() => {
-    storeUnsubmitted(lesson, entered)
-    return () => storeUnsubmitted(lesson, null)
-  }, [lesson, entered])
+  const [entered, setEntered] = useTypedInDialog<Entered>('challenge', lesson, {})
   const { chosen, drafts } = entered
   const offer = offers.find(({ name }) => name === chosen) ?? (offers[0] as Offer)
   const draft = drafts?.[offer.name]

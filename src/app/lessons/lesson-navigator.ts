@@ -16,8 +16,8 @@ export interface LessonNavigator {
   isLoading(): boolean
   /** Returns whether the cursor is still on its way to where playback starts. It may be past the end until then. */
   isRewinding(): boolean
-  /** Moves the page to the current question and phase. */
-  show(): Promise<void>
+  /** Moves the page to the current question and phase. If `keepsRun` resolves to true, the page's run stays. */
+  show(keepsRun?: Promise<boolean>): Promise<void>
   /** Stops playback and seeks straight to the answer. */
   skip(): Promise<void>
   /** Moves to the step or the tick of the answer, and shows its evidence once it is revealed. */
@@ -77,7 +77,7 @@ export function createLessonNavigator(
   }
 
   /** Loads the current question's run, unless a newer navigation supersedes this one. */
-  const loadRun = async (request: number): Promise<void> => {
+  const loadRun = async (request: number, keepsRun?: Promise<boolean>): Promise<void> => {
     const at = shownIndex()
     const { phase } = store.get()
     const { viewState: lessonView, roundsPerSecond } = context.currentSetup()
@@ -91,8 +91,8 @@ export function createLessonNavigator(
     // A stop that plays on from the previous one must not show the empty cluster of round 0 first.
     const continues = viewed === at - 1 && viewed >= 0 && (context.currentQuestion()?.askedTick ?? 0) > 0
     if (!continues && !context.isRunLoaded()) store.set({ isPreparing: true })
-    const opening = loading.then(
-      () => request === latestRequest && openScenarioBranch(run, scenario, name, continues),
+    const opening = Promise.all([keepsRun, loading]).then(
+      ([keeps]) => !keeps && request === latestRequest && openScenarioBranch(run, scenario, name, continues),
     )
     loading = opening.catch(() => undefined)
     const hasSwitched = await opening
@@ -157,7 +157,7 @@ export function createLessonNavigator(
       void player.showStep(step)
       store.set({ isPaused: true })
     },
-    async show() {
+    async show(keepsRun) {
       const request = ++latestRequest
       const question = lesson.questions[shownIndex()]
       if (question?.logs) {
@@ -172,7 +172,7 @@ export function createLessonNavigator(
       const { phase } = store.get()
       isRewinding = phase === 'run'
       passedTick = -1
-      await loadRun(request)
+      await loadRun(request, keepsRun)
       if (request !== latestRequest) return
       if (!question) await showPractice()
       else await (phase === 'ask' || phase === 'run' ? showStart : showEnd)(question, request)

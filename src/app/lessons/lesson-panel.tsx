@@ -13,6 +13,7 @@ import { LECTURE, loadLecture } from '../../lessons/plans.ts'
 import { LESSONS } from '../../lessons/registry.ts'
 import type { Messages } from '../../locales/index.ts'
 import { loadWithRetry } from '../../session/downloads.ts'
+import { typedWork } from '../../session/storage/typed-work.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
@@ -32,7 +33,6 @@ import { isPlaylist, type LessonState } from './lesson-state.ts'
 import { NextSteps } from './next-steps.tsx'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
-import { storeUnsubmitted, storeUnsubmittedGuesses, unsubmittedGuesses } from './unsubmitted.ts'
 
 // Like a lesson, these come with their text in every language, so they are fetched only when opened.
 const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel, undefined, {
@@ -126,12 +126,17 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
       if (found === null) return page.route.navigate({}, { replace: true })
       const at = readLessonPosition(page.route.get().at, found.lesson)
       const storedAs = answersName(name, name === CUSTOM_LESSON ? page.route.get().fragment : '')
-      const guesses = storedAnswers(storedAs, found.lesson).map((answer) => answer?.guess ?? null)
+      const kept = typedWork<LessonState['guesses']>(`predictions ${storedAs}`)
+      const drafts = kept.read() ?? []
+      const stored = storedAnswers(storedAs, found.lesson).map((answer) => answer?.guess ?? null)
+      // A class's votes stay in the tab. They are not the predictions of this browser's student.
+      const isPresented = (): boolean => run.viewState.get().present
       const started = startLesson(peek(run), found.lesson, {
         branchName: branchNames(found.title),
         at,
-        guesses,
-        drafts: unsubmittedGuesses(storedAs, found.lesson),
+        guesses: isPresented() ? drafts : stored,
+        drafts,
+        isPageLoad: page.route.get().navigations === 0,
         onFinish: () => markCompleted(page, name),
       })
       const toText = (): string => {
@@ -144,14 +149,19 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
         return formatAnswers(titled, storedWork(sheet), started.get().isFinished, t)
       }
       const sheet: AnswerSheet = { name: storedAs, lesson: found.lesson, toText }
+      let before = started.get()
       const stopWatching = started.watch(() => {
-        writeLessonPosition(page.route, name, started.get())
-        recordAnswer(sheet, started.get())
-        storeUnsubmittedGuesses(storedAs, started.get())
+        const now = started.get()
+        const isJustRun = before.phase === 'ask' && before.question === now.question
+        before = now
+        writeLessonPosition(page.route, name, now)
+        recordAnswer(sheet, now, isJustRun && !isPresented())
+        const firstToRun = now.phase === 'ask' ? now.question : now.question + 1
+        kept.write(now.guesses.map((guess, i) => (i >= firstToRun || isPresented() ? guess : null)))
       })
       leave = () => {
         stopWatching()
-        storeUnsubmitted(storedAs, null)
+        kept.write(undefined)
         void started.leave()
       }
       writeLessonPosition(page.route, name, started.get())

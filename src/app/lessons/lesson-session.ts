@@ -11,6 +11,8 @@ import {
 } from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import type { Watched } from '../../session/store.ts'
+import { visitOf } from '../../session/visits.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { NEVER } from '../../sim/core/time/clock.ts'
 import { showEvidence } from './lesson-evidence.ts'
 import { createLessonNavigator, type LessonNavigator } from './lesson-navigator.ts'
@@ -48,6 +50,8 @@ interface LessonSessionOptions {
   readonly guesses?: LessonState['guesses']
   /** What the student had entered before a reload, for the questions that are still to be asked. */
   readonly drafts?: LessonState['guesses']
+  /** Whether the page has loaded with this lesson, and so may have restored its run. */
+  readonly isPageLoad?: boolean
   onFinish?(): void
 }
 
@@ -63,7 +67,7 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
   store.set({
     guesses: lesson.questions.map((_, i) => (i < answered ? options.guesses : options.drafts)?.[i] ?? null),
   })
-  void run.visit({ kind: 'lesson' })
+  const visiting = run.visit({ kind: 'lesson' })
   const nav = createLessonNavigator(context, options.branchName)
   const goTo = (change: Partial<LessonState>): void => {
     store.set(change)
@@ -98,7 +102,8 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
   }
   const stopFollowing = followRun(context, nav)
   const stopGuessing = guessBySelecting(context, nav, guess)
-  void nav.show()
+  const mayResume = options.isPageLoad && currentQuestion() === null
+  void nav.show(mayResume ? visiting.then(() => showsAttempt(context)) : undefined)
 
   return {
     get: store.get,
@@ -142,6 +147,13 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
       await run.leave('lesson', context.scenarios)
     },
   }
+}
+
+/** Whether the page shows a run that the student has made during the lesson. */
+function showsAttempt({ run, scenarios }: LessonContext): boolean {
+  const state = run.store.get()
+  const isLessons = scenarios.some((one) => sameScenario(one, state.wantedScenario))
+  return !isLessons && visitOf(state, 'lesson')?.home !== state.branch
 }
 
 /**

@@ -42,7 +42,7 @@ export function PracticeCard(props: Props) {
   const showsEffect =
     result !== true && !isPreparing && counts && practice.isDone?.(played, Math.floor(run.frame.tick))
   const isOvershot = showsEffect && overshoots(practice, played.scenario)
-  const isJustDone = showsEffect && !isOvershot
+  const isJustDone = showsEffect && !isOvershot && !isPresented
   useEffect(() => {
     if (isPreparing) return
     page.layout.set({ taskSlider: practice.slider })

@@ -44,7 +44,8 @@ export function QuestionCard({ run: handle, question, texts, session, state, sto
   const result = state.outcomes[state.question] ?? null
   const outcome = result?.didHappen ? result : null
   const isOver = phase === 'reveal' || phase === 'why'
-  const firstGuess = isOver && stored ? describeFirstGuess(question, texts, stored, messages) : ''
+  const firstGuess =
+    isOver && stored ? describeFirstGuess(question, texts, { ...stored, guess }, messages) : ''
   const showsOthers = isOver && dependsOnChance(question)
   // They would compete with the run that the picture is waiting for.
   const others = useOtherRuns(run, question, showsOthers && !state.isPreparing)

@@ -153,8 +153,11 @@ export interface AnswerSheet {
   toText(): string
 }
 
-/** Stores the current question's prediction once it runs, and its result once that is shown. */
-export function recordAnswer(sheet: AnswerSheet, state: LessonState): void {
+/**
+ * Stores that the current question has run, and its result once that is shown. The prediction is stored only when the
+ * student submits it, since another tab may store a later one while this one stays open.
+ */
+export function recordAnswer(sheet: AnswerSheet, state: LessonState, isSubmitted: boolean): void {
   const { name, lesson } = sheet
   const { question, phase, guesses, outcomes } = state
   const form = lesson.questions[question]?.form
@@ -162,7 +165,7 @@ export function recordAnswer(sheet: AnswerSheet, state: LessonState): void {
   const stored = storedAnswers(name, lesson)[question]
   const outcome = phase === 'reveal' || phase === 'why' ? outcomes[question] : null
   // A run without a prediction must not erase the one made in another tab or visit.
-  const guess = guesses[question] ?? stored?.guess ?? null
+  const guess = (isSubmitted ? guesses[question] : null) ?? stored?.guess ?? null
   const replacesFirst = stored && stored.first === undefined && String(stored.guess) !== String(guess)
   const answer: StoredAnswer = {
     guess,
@@ -262,7 +265,7 @@ export function isStoredAnswer(value: unknown): value is StoredAnswer {
   )
 }
 
-export function fitsForm(guess: Answer, form: AnswerForm): boolean {
+function fitsForm(guess: Answer, form: AnswerForm): boolean {
   const areBelow = (limit: number): boolean =>
     guess.every((value) => Number.isInteger(value) && value >= 0 && value < limit)
   switch (form.kind) {

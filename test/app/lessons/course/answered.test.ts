@@ -26,7 +26,7 @@ const figures = { after: { value: 4800, unit: 'ms' } }
 function reach(question: number, phase: LessonState['phase'], guess: Answer | null = [1]): void {
   const outcome = { didHappen: true, figures }
   const state = { question, phase, guesses: [guess, guess], outcomes: [outcome, outcome] }
-  recordAnswer(SHEET, state as unknown as LessonState)
+  recordAnswer(SHEET, state as unknown as LessonState, true)
 }
 
 function stubStorage(stored: string | null): void {
@@ -152,7 +152,11 @@ test.each([
 ])('in %s, the version of %j is %s until it is answered again', (name, stored, version) => {
   stubStorage(JSON.stringify({ savedAt: 1, answers: [], ...stored }))
   const sheet = { ...SHEET, name }
-  recordAnswer(sheet, { question: 0, phase: 'why', guesses: [[1]], outcomes: [] } as unknown as LessonState)
+  recordAnswer(
+    sheet,
+    { question: 0, phase: 'why', guesses: [[1]], outcomes: [] } as unknown as LessonState,
+    true,
+  )
   expect([workIn(name).practice, workIn(name).practiceVersion]).toEqual([stored.practice, version])
   recordPractice(sheet, 'None')
   expect(workIn(name).practiceVersion).toBe('current')
@@ -163,7 +167,7 @@ test('an answer to an earlier version of a question is kept apart, whatever is a
   const lesson = { questions: [{ form: CHOICE }, { form: { kind: 'choice', choices: 2 }, version: 2 }] }
   const sheet = { ...SHEET, lesson }
   const answer = (question, guess) =>
-    recordAnswer(sheet, { question, phase: 'run', guesses: [guess, guess], outcomes: [] })
+    recordAnswer(sheet, { question, phase: 'run', guesses: [guess, guess], outcomes: [] }, true)
   stubStorage(holding(old, old))
   expect(storedAnswers('clock', lesson)).toEqual([old, null])
   answer(0, [1])
@@ -194,7 +198,7 @@ test.each([
     ]
     for (const result of ['', false, true]) {
       if (result !== '') recordPractice(sheet, result)
-      recordAnswer(sheet, state)
+      recordAnswer(sheet, state, true)
       expect(workIn(name).practice).toBe(result)
       expect(formatAnswers({ title: '', lesson, texts: en }, storedWork(sheet), false, t)).toMatch(quoted)
     }
