@@ -128,7 +128,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'ui',
     'model',
     'model/simulated',
-    // The panels of an incident, and the captions of an animation.
+    // The panels of an incident, and the seed nodes and chosen calls of a trace.
     'model/logged',
     'model/traced',
     'views',

@@ -14,6 +14,7 @@ import {
   type SessionHandle,
 } from '../session/session.ts'
 import type { RunState } from '../session/state.ts'
+import { observerOf } from '../session/view-as.ts'
 import type { ViewState } from '../session/view-state.ts'
 import type { FaultSchedule } from '../sim/core/actions/schedule.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
@@ -83,4 +84,9 @@ export function useViewState<Part>(run: SessionHandle, select: (viewState: ViewS
 export function useShownValue<Part>(run: SessionHandle, select: (run: SessionHandle) => Part): Part {
   useStore(run.store, () => select(run))
   return useStore(run.viewState, () => select(run))
+}
+
+/** Whether the cluster is viewed as one node. That node's panel then takes the place of all others. */
+export function useIsViewedAs(run: SessionHandle): boolean {
+  return useShownValue(run, observerOf) !== null
 }

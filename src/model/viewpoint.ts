@@ -21,7 +21,7 @@ export interface Viewpoint {
 }
 
 export interface Fact {
-  /** `cutOff` means that the member is running, but the network keeps it from the observer. */
+  /** `cutOff` means that the member is running, but no path through the network leads from it to the observer. */
   readonly state: 'running' | 'restarted' | 'cutOff' | 'paused' | 'killed' | 'left' | 'absent'
   /** When that state began; null if the member has been in it from the start. */
   readonly sinceTick: number | null

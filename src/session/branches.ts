@@ -76,7 +76,7 @@ export interface UndoStep {
   /** The comparison at the time; see `ViewState`. */
   readonly twin: object | null
   /** What opening another run cleared from the view state, and returning restores. */
-  readonly cleared?: Pick<ViewState, 'caption'>
+  readonly cleared?: Pick<ViewState, 'caption' | 'observer' | 'hideTruth'>
   readonly topic: TopicState
   readonly returnPlace: Place | null
   /** The edit; null if the step switched the branch or the comparison. */

@@ -14,6 +14,11 @@ interface Source {
   readonly registry: Registry
 }
 
+interface Commands extends Source {
+  reportError(result: Result<never>): unknown
+  dismiss(): void
+}
+
 /** Returns the node that the cluster is viewed as. It is null if the recording holds no member list for that node. */
 export function observerOf({ store, viewState, registry }: Source): number | null {
   const { observer } = viewState.get()
@@ -27,14 +32,21 @@ export function isTruthHidden(run: Source): boolean {
 }
 
 /** Views the cluster as a node, with the truth hidden. Null shows all nodes again. */
-export function viewAs({ viewState }: Source, observer: number | null): void {
+export function viewAs(run: Commands, observer: number | null): void {
   // One node cannot know how far an update has spread.
-  if (observer !== null) viewState.dispatch({ type: 'follow', update: null })
-  viewState.set({ observer, hideTruth: observer !== null })
+  if (observer !== null) run.viewState.dispatch({ type: 'follow', update: null })
+  // Both change at once, so that the truth does not show in between.
+  run.viewState.set({ observer, hideTruth: true })
+  if (observer === null) showTruth(run, true)
+}
+
+export function showTruth(run: Commands, isShown: boolean): void {
+  run.viewState.set({ hideTruth: !isShown })
+  if (isShown && run.store.get().error?.code === 'truth-hidden') run.dismiss()
 }
 
 /** For a command that would give the truth away. While that is hidden, this says so and returns true. */
-export function refusesForSecrecy(run: Source & { reportError(result: Result<never>): unknown }): boolean {
+export function refusesForSecrecy(run: Commands): boolean {
   if (!isTruthHidden(run)) return false
   run.reportError(err('truth-hidden'))
   return true

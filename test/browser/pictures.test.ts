@@ -145,11 +145,11 @@ test('a race is saved with both runs and its result, in every format', async ({ 
 
 test('a picture says whose beliefs it shows', async ({ page }) => {
   await openRun(page, { observer: 1 })
-  await expect(page.locator('.stage-caption')).toHaveText('n1 has detected nothing: n4 has crashed.')
+  await expect(page.locator('.stage-caption')).toHaveText('n1 has not detected this: n4 has crashed.')
   await openShare(page, 'Picture')
   const { words } = await savePicture(page)
   expect(words).toContain(squeezed('n1’s view and the truth'))
-  expect(words).toContain(squeezed('n1 has detected nothing: n4 has crashed.'))
+  expect(words).toContain(squeezed('n1 has not detected this: n4 has crashed.'))
 })
 
 test('two views are saved side by side', async ({ page }) => {

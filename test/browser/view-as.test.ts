@@ -101,7 +101,7 @@ test('a class guesses at a secret fault', async ({ page }) => {
 
   // Whatever would give the secret away says so.
   await expect(page.getByRole('slider', { name: 'Loss' })).toHaveCount(0)
-  for (const act of [() => page.locator('.chip').click(), () => page.keyboard.press('n')]) {
+  for (const act of [() => page.locator('.chip').click({ force: true }), () => page.keyboard.press('n')]) {
     await act()
     await expect(page.getByRole('alert')).toContainText('Reveal the truth first.')
     await page.getByRole('alert').getByRole('button').click()
@@ -130,5 +130,9 @@ test('a playlist’s stop keeps the truth hidden, and a stored observer opens re
   await expect(page.locator('.lesson')).toBeVisible()
   await expect(caption(page)).toHaveText(/^n2 presumes n4 dead/)
   await expect(page.getByRole('complementary')).toContainText('n2’s member list')
-  expect(await page.locator('body').textContent()).not.toMatch(/paused (since|for)|wrongly|Pause process/)
+  await page.locator('.graph-node').nth(4).click()
+  await expect(page.locator('.graph-node').nth(4)).toHaveAttribute('aria-pressed', 'true')
+  expect(await page.locator('body').textContent()).not.toMatch(
+    /paused (since|for)|wrongly|Resume|n4’s member list/,
+  )
 })

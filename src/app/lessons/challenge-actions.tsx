@@ -4,7 +4,7 @@ import type { Offer } from '../../lessons/challenge.ts'
 import { CHALLENGE_CARD } from '../../locales/challenges.ts'
 import { actionLabel, lookUpLabel } from '../../locales/label.ts'
 import { faultsInForce } from '../../model/faults-in-force.ts'
-import { useLive, useRun } from '../../model/use-run.ts'
+import { useIsViewedAs, useLive, useRun } from '../../model/use-run.ts'
 import { useTypedInDialog } from '../../model/use-typed.ts'
 import type { RunProps } from '../../session/session.ts'
 import { readAction } from '../../sim/core/scenario.ts'
@@ -111,7 +111,7 @@ function Remedies({ run: handle }: RunProps) {
   const run = useLive(handle)
   const t = useMessages()
   const faults = faultsInForce(run, t)
-  if (faults.length === 0) return null
+  if (useIsViewedAs(run) || faults.length === 0) return null
   return (
     <ul className="challenge-remedies" aria-label={t.acting.inForce.label} onClickCapture={ignoreSecondClick}>
       {faults.map(({ key, text, remedy, end }) => (

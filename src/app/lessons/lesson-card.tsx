@@ -4,7 +4,7 @@
 import { type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react'
 import type { Lesson, Question } from '../../lessons/lesson.ts'
 import { keepUnits, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
-import { useRun, useViewState } from '../../model/use-run.ts'
+import { useIsViewedAs, useRun, useViewState } from '../../model/use-run.ts'
 import { useStored } from '../../model/use-stored.ts'
 import type { RunProps } from '../../session/session.ts'
 import { CopyButton } from '../../ui/controls/copy-button.tsx'
@@ -64,6 +64,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   const container = useRef<HTMLDivElement>(null)
   useEffect(() => listenToClicker(session), [session])
   const isPresented = useViewState(run, (viewState) => viewState.present)
+  const isViewedAs = useIsViewedAs(run)
   useEffect(() => {
     if (isPresented) session.setInClass(true)
   }, [session, isPresented])
@@ -168,9 +169,9 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
       {!asked && !isPresented && earlierTask.length > 0 && (
         <p className="note lesson-earlier">{earlierTask.join(messages.steps.space)}</p>
       )}
-      {!isPresented && <MergeTable run={run} />}
+      {!isPresented && !isViewedAs && <MergeTable run={run} />}
       {showsNode && <SelectedNodePanel run={run} />}
-      {showsProperties && <DetectorProperties run={run} />}
+      {showsProperties && !isViewedAs && <DetectorProperties run={run} />}
       {asked && <SelectedList run={run} />}
       {/* A link may open the answer before it is known. */}
       <PhaseFocus

@@ -1,6 +1,6 @@
 /** Parts that the lesson, challenge and task panels share. */
 
-import { useLive, useRun, useViewState } from '../../model/use-run.ts'
+import { useIsViewedAs, useLive, useRun, useViewState } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
@@ -31,7 +31,7 @@ export function LessonHeader({ title, leave, close }: HeaderProps) {
 /** Shows the selected node's panel, so that the student can act on it without leaving the lesson. */
 export function SelectedNodePanel({ run }: RunProps) {
   const selected = useViewState(run, (viewState) => viewState.selected)
-  if (selected === null) return null
+  if (useIsViewedAs(run) || selected === null) return null
   return (
     <div key={selected}>
       <NodeControls run={run} node={selected} />
@@ -46,7 +46,7 @@ export function SelectedList({ run: handle }: RunProps) {
   const run = useLive(handle)
   const { selected, present } = useViewState(run, (viewState) => viewState)
   const hasLists = useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol))
-  if (!hasLists || present || selected === null) return null
+  if (useIsViewedAs(run) || !hasLists || present || selected === null) return null
   return (
     <section className="node-list">
       <NodeList run={run} node={selected} />

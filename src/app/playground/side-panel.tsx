@@ -1,9 +1,8 @@
 /** The side panel, which shows a lesson, the selected node or the cluster. */
 import './side-panel.css'
 import { type ReactElement, useEffect, useState } from 'react'
-import { useShown, useShownValue, useViewState } from '../../model/use-run.ts'
+import { useIsViewedAs, useShown, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
-import { observerOf } from '../../session/view-as.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -30,7 +29,7 @@ export function SidePanel({ run, lesson }: Props) {
   const [isExpanded, setExpanded] = useState(false)
   const { replay, simulation } = useShown(run)
   const isComparing = useComparing(run)
-  const isViewedAs = useShownValue(run, observerOf) !== null && !isComparing
+  const isViewedAs = useIsViewedAs(run) && !isComparing
   const isEditingPlaylist = useStore(usePage().route, ({ at }) => at === PLAYLIST)
   // After an import the findings matter most, and the collapsed sheet has no room for them.
   const hasFindings = replay !== null && lesson === null

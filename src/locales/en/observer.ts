@@ -24,7 +24,7 @@ export const enObserver = ({ number, plural, list }: Format) => {
     stop: 'Show all nodes',
     secret: {
       label: 'Break something in secret',
-      title: 'Crash, pause or cut off one other member at random (X)',
+      title: 'Crash, pause or cut off one other member at random, in place of the last secret (X)',
       done: (node: number): string => `Something has just happened, and nobody has told ${nodeName(node)}.`,
       next: 'Go on round by round, and watch its list.',
       /** In the label of Undo. */
@@ -50,11 +50,16 @@ export const enObserver = ({ number, plural, list }: Format) => {
       future: (lead: string): string => `the latest timestamp is ${lead} ahead of its own clock`,
       heartbeat: (age: string): string => `it has had no newer heartbeat for ${age}`,
       removed: 'it has removed the entry',
+      goodbye: (member: number): string => `${nodeName(member)} said that it was leaving`,
       ownProbe: 'its own probe got no answer',
       toldBy: (informant: number): string => `${nodeName(informant)} told it so`,
     },
-    subtraction: (member: number, sum: string, isOver: boolean, timeout: string): string =>
-      `${nodeName(member)}: ${sum}, which is ${isOver ? 'over' : 'within'} the timeout of ${timeout}.`,
+    subtraction: (member: number, sum: string, limit: { isOver: boolean; timeout: string } | null): string =>
+      limit
+        ? `${nodeName(member)}: ${sum}, which is ${limit.isOver ? 'over' : 'within'} the timeout of ${limit.timeout}.`
+        : `${nodeName(member)}: ${sum}.`,
+    retries: (observer: number, member: number): string =>
+      `${nodeName(observer)} still tries ${nodeName(member)}, in case it is wrong.`,
     allAlive(observer: number, count: number): string {
       const name = nodeName(observer)
       if (count === 0) return `${name} has heard of no other member.`
@@ -73,7 +78,7 @@ export const enObserver = ({ number, plural, list }: Format) => {
     tags: { suspect: 'suspected', failed: 'presumed dead' },
     hints: {
       key: (observer: number): string =>
-        `An arrow to ${nodeName(observer)} is a message that it received. What it sends, it only sees leave.`,
+        `A long arrow is a message that ${nodeName(observer)} received. A short one is a message that it sent.`,
       sent: (observer: number): string => `${nodeName(observer)} cannot see whether a message arrives.`,
       cannotTellMany: (observer: number): string =>
         `Have they crashed, paused, or been cut off? ${nodeName(observer)} cannot tell.`,
@@ -108,6 +113,8 @@ export const enObserver = ({ number, plural, list }: Format) => {
       left: (since: string): string => `left at ${since}`,
       absent: (_since: string): string => 'has not joined',
     },
+    /** One link is cut, but other paths remain. */
+    cutLink: (observer: number): string => `link to ${nodeName(observer)} cut`,
     truth: {
       states: {
         running: (names: string, count: number): string => `${names} ${is(count)} running`,
@@ -123,7 +130,7 @@ export const enObserver = ({ number, plural, list }: Format) => {
         right: (observer: number, fact: string): string => `${nodeName(observer)} is right: ${fact}.`,
         wrong: (observer: number, fact: string): string => `${nodeName(observer)} is wrong: ${fact}.`,
         unnoticed: (observer: number, fact: string): string =>
-          `${nodeName(observer)} has detected nothing: ${fact}.`,
+          `${nodeName(observer)} has not detected this: ${fact}.`,
         none: (_observer: number, fact: string): string => `In truth, ${fact}.`,
       },
       allRunning: 'In truth, all the others are running.',

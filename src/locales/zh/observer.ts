@@ -16,7 +16,7 @@ export const zhObserver = ({ number }: Format): ReturnType<typeof enObserver> =>
   stop: '显示所有节点',
   secret: {
     label: '秘密制造故障',
-    title: '随机让另一个成员宕机、暂停或断网（X）',
+    title: '随机让另一个成员宕机、暂停或断网，并取代上一个秘密故障（X）',
     done: (node) => `刚刚发生了一件事，但没有人告诉 ${nodeName(node)}。`,
     next: '请逐轮运行，观察它的成员列表。',
     undo: '撤销上一次更改',
@@ -44,11 +44,13 @@ export const zhObserver = ({ number }: Format): ReturnType<typeof enObserver> =>
     future: (lead) => `最新的时间戳比它自己的时钟快 ${lead}`,
     heartbeat: (age) => `已有 ${age}没有收到更新的心跳`,
     removed: '条目已被移除',
+    goodbye: (member) => `${nodeName(member)} 已告知它要离开`,
     ownProbe: '它自己的探测没有得到应答',
     toldBy: (informant) => `这是 ${nodeName(informant)} 告诉它的`,
   },
-  subtraction: (member, sum, isOver, timeout) =>
-    `${nodeName(member)}：${sum}，${isOver ? '已超过' : '未超过'} ${timeout}的超时。`,
+  subtraction: (member, sum, limit) =>
+    `${nodeName(member)}：${sum}${limit ? `，${limit.isOver ? '已超过' : '未超过'} ${limit.timeout}的超时` : ''}。`,
+  retries: (observer, member) => `${nodeName(observer)} 仍在尝试联系 ${nodeName(member)}，以防判断有误。`,
   allAlive: (observer, count) =>
     count === 0
       ? `${nodeName(observer)} 还不知道任何其他成员。`
@@ -58,7 +60,7 @@ export const zhObserver = ({ number }: Format): ReturnType<typeof enObserver> =>
   noVerdicts: (observer) => `${nodeName(observer)} 不检测其他节点是否宕机。`,
   tags: { suspect: '可疑', failed: '判定失效' },
   hints: {
-    key: (observer) => `指向 ${nodeName(observer)} 的箭头是它收到的消息。发出的消息，它只能看到离开。`,
+    key: (observer) => `长箭头是 ${nodeName(observer)} 收到的消息，短箭头是它发出的消息。`,
     sent: (observer) => `${nodeName(observer)} 看不到消息是否送达。`,
     cannotTellMany: (observer) => `它们是宕机、暂停，还是断网了？${nodeName(observer)} 无法分辨。`,
     cannotTell: (observer, member) =>
@@ -88,6 +90,7 @@ export const zhObserver = ({ number }: Format): ReturnType<typeof enObserver> =>
     left: (since) => `于 ${since}离开`,
     absent: () => '尚未加入',
   },
+  cutLink: (observer) => `与 ${nodeName(observer)} 的链路已断`,
   truth: {
     states: {
       running: (names) => `${spaced(names)}仍在运行`,

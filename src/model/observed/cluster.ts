@@ -1,13 +1,13 @@
 /**
- * Adapts a full trace to the read model as one node sees it. The result holds nothing that this node cannot know, so
- * no view has to hide anything. The only exception is `viewpoint.facts`, once the truth is revealed.
+ * Adapts a full trace to the read model as one node sees it. The result holds nothing that this node cannot know,
+ * except `viewpoint.facts` once the truth is revealed.
  */
 
 import { greatest } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
-import { isSuspectedOrFailed, LIVE, REMOVED, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { isFailed, isSuspectedOrFailed, LIVE, REMOVED, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { capabilitiesOf } from '../capabilities.ts'
@@ -17,13 +17,14 @@ import { idsUpTo } from '../lists/member-lists.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import type { Metric } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
+import { mayHaveSaidGoodbye } from '../presenters/summary.ts'
 import { beliefsShown } from '../simulated/beliefs.ts'
 import { actualState, motionOf } from '../simulated/cluster.ts'
 import { describeFailedSearch } from '../simulated/current-step.ts'
 import { NO_VERDICTS } from '../verdicts.ts'
 import type { Viewpoint } from '../viewpoint.ts'
 import { readFacts } from './facts.ts'
-import { ownFrame, ownMessages, ownStep, ownTick } from './knowledge.ts'
+import { informantOf, ownFrame, ownMessages, ownStep, ownTick } from './knowledge.ts'
 import {
   describeEntry,
   describeList,
@@ -72,6 +73,8 @@ export function readObservedCluster(run: Run, observer: number, t: Messages): Cl
     return describeEntry(knowledge, node)
   }
 
+  const calls = () => (lists ? ownMessages(run, observer, step) : [])
+
   const words = (): Caption & { readonly hint: string } => {
     const line = (rule: string, text: string, hint = '') => ({
       rule: `observer-${rule}`,
@@ -84,11 +87,13 @@ export function readObservedCluster(run: Run, observer: number, t: Messages): Cl
     if (failedSearch) return line('no-step', failedSearch)
     const truth = facts && truthOf(knowledge, facts, examined)
     if (step) {
-      const hint = step.sends().length > 0 ? t.observer.hints.sent(observer) : ''
+      const sent = step.sends().length > 0 ? t.observer.hints.sent(observer) : ''
+      const hint = examined === null ? sent : describeEntry(knowledge, examined)
       return line('step', describeStep(knowledge, step), truth?.text ?? hint)
     }
     if (truth) return line('truth', truth.text, truth.hint)
-    if (hasJustActed(run)) return line('secret', t.observer.secret.done(observer), t.observer.secret.next)
+    if (examined === null && hasJustActed(run))
+      return line('secret', t.observer.secret.done(observer), t.observer.secret.next)
     const text = examined === null ? describeList(knowledge) : describeEntry(knowledge, examined)
     return line('belief', text, questionOf(knowledge, examined))
   }
@@ -104,7 +109,7 @@ export function readObservedCluster(run: Run, observer: number, t: Messages): Cl
         : null,
     clockMs: schedule.clockOf(observer).at(tick),
     subject,
-    explanation: () => (knowledge && subject !== null ? explainEntry(knowledge, subject) : ''),
+    explanation: () => (knowledge && subject !== null ? explainEntry(knowledge, subject, calls()) : ''),
     hint: () => words().hint,
     facts,
   }
@@ -156,7 +161,7 @@ export function readObservedCluster(run: Run, observer: number, t: Messages): Cl
     kindsInUse: kindsInUse(protocol, schedule.scenario.params),
     muted,
     messages: () => [],
-    calls: () => (lists ? ownMessages(run, observer, step) : []),
+    calls,
     step: null,
     merge: null,
     accusations: () => [],
@@ -184,13 +189,18 @@ function hasJustActed({ store, frame }: Run): boolean {
 function knowledgeOf(run: Run, observer: number, tick: number, t: Messages): Knowledge {
   const { protocol, trace, schedule } = run
   const frame = ownFrame(trace, presenterFor(protocol).frameOf(run), observer, tick)
+  const lists = { ...readMemberLists({ ...run, frame }, t, frame), checkVerdict: NO_VERDICTS }
   const { params, code } = schedule.scenario
   return {
     protocol,
     observer,
     others: idsUpTo(frame.nodes).filter((node) => node !== observer),
-    lists: { ...readMemberLists({ ...run, frame }, t, frame), checkVerdict: NO_VERDICTS },
+    lists,
     clockMs: schedule.clockOf(observer).at(tick),
+    goodbyeOf: (member) =>
+      mayHaveSaidGoodbye({ run, frame }, member) && isFailed(lists.belief(observer, member))
+        ? informantOf(run, observer, member)
+        : null,
     // A script may judge by any rule.
     timeoutMs: protocol.bySilence && !code ? Number(params.tFailMs) : null,
     t,

@@ -1,13 +1,15 @@
 /**
  * Takes from a trace what one node can know: its own list, its own steps, and the messages that it sent or received.
- * Nothing else in this folder reads the run's frame or trace, except `facts.ts`.
  */
 
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { stepsOf } from '../../session/steps/steps.ts'
+import { isFailed } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { emptyFrame, type Frame } from '../../sim/trace/frame.ts'
+import { actsOf } from '../../sim/trace/queries/acts.ts'
+import { verdictsAbout } from '../../sim/trace/queries/verdicts.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import type { Call } from '../cluster.ts'
 import { isSteppingMessages } from '../lists/merge.ts'
@@ -51,6 +53,19 @@ export function ownStep(run: Run, observer: number): Happening | null {
 /** Returns a whole tick, because the fraction would tell how many steps the other nodes have in it. */
 export function ownTick({ frame }: Run, step: Happening | null): number {
   return step?.tick ?? Math.floor(frame.tick)
+}
+
+/** Returns the sender of the message that made the observer presume a member dead; null if a timer did, or that is not known. */
+export function informantOf({ trace, frame }: Run, observer: number, member: number): number | null {
+  const verdict = verdictsAbout(trace, member, 0, frame.tick).findLast((one) => one.observer === observer)
+  if (!verdict) return null
+  const act = actsOf(trace, verdict.round).find(
+    ({ node, tick, changes }) =>
+      node === observer &&
+      tick === verdict.tick &&
+      changes.some((one) => one.member === member && isFailed(one.to)),
+  )
+  return act && act.from >= 0 ? act.from : null
 }
 
 /** The fraction of its way at which a sent message is last seen. Its sender cannot know what becomes of it. */

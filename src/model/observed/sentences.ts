@@ -16,6 +16,7 @@ import {
 } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { type StanceKind, stanceKindOf } from '../cards/stance.ts'
+import type { Call } from '../cluster.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { isTimestamp, stampName } from '../presenters/stamps.ts'
 import type { Fact } from '../viewpoint.ts'
@@ -28,6 +29,8 @@ export interface Knowledge {
   readonly others: readonly number[]
   readonly lists: MemberLists
   readonly clockMs: number
+  /** If a message has told the observer that a member has left, returns its sender. */
+  goodbyeOf(member: number): number | null
   /** The timeout against which a stamp's age is measured, if the protocol has that rule. */
   readonly timeoutMs: number | null
   readonly t: Messages
@@ -52,11 +55,13 @@ export function describeEntry(knowledge: Knowledge, member: number): string {
 }
 
 function evidenceOf(
-  { protocol, observer, lists, timeoutMs, t }: Knowledge,
+  { protocol, observer, lists, goodbyeOf, timeoutMs, t }: Knowledge,
   member: number,
 ): string | undefined {
   const { evidence } = t.observer
   const row = lists.row(observer, member)
+  const informant = goodbyeOf(member)
+  if (informant !== null) return informant === member ? evidence.goodbye(member) : evidence.toldBy(informant)
   if (row.belief === REMOVED) return evidence.removed
   const ageMs = lists.ageMs?.(observer, member) ?? null
   if (ageMs !== null && ageMs < 0) return evidence.future(t.format.exactSeconds(-ageMs))
@@ -64,20 +69,34 @@ function evidenceOf(
     const age = t.format.exactSeconds(ageMs)
     return isTimestamp(protocol) && timeoutMs !== null ? evidence.timestamp(age) : evidence.heartbeat(age)
   }
-  const onset = row.belief === SUSPECT ? lists.summary(observer, row, true).onset : undefined
-  if (!onset) return undefined
+  if (!isSuspectedOrFailed(row.belief)) return undefined
+  const { onset, reason } = lists.summary(observer, row, true)
+  if (!onset) return reason
   return onset.informant === null ? evidence.ownProbe : evidence.toldBy(onset.informant)
 }
 
+/** Explains an entry, and why the observer calls its member if it presumes that member dead. */
+export function explainEntry(knowledge: Knowledge, member: number, calls: readonly Call[]): string {
+  const { observer, lists, goodbyeOf, t } = knowledge
+  // No timer has decided this entry.
+  if (goodbyeOf(member) !== null) return ''
+  const isRetried = isFailed(lists.belief(observer, member)) && calls.some(({ to }) => to === member)
+  const retry = isRetried ? t.observer.retries(observer, member) : ''
+  return [ruleFor(knowledge, member), retry].filter(Boolean).join(t.steps.space)
+}
+
 /** Returns the subtraction behind a timestamp's age or, for other entries, the protocol's rule. */
-export function explainEntry(knowledge: Knowledge, member: number): string {
+function ruleFor(knowledge: Knowledge, member: number): string {
   const { protocol, observer, lists, clockMs, timeoutMs, t } = knowledge
   const stamp = lists.stamp(observer, member)
   if (!isTimestamp(protocol) || timeoutMs === null || stamp === ABSENT) return lists.explanation ?? ''
   const ageMs = clockMs - stamp
   const [now, then, age] = [clockMs, stamp, ageMs].map((ms) => t.format.exactSeconds(ms))
   const timeout = t.format.exactSeconds(timeoutMs)
-  return t.observer.subtraction(member, `${now} − ${then} = ${age}`, ageMs > timeoutMs, timeout)
+  const isOver = ageMs > timeoutMs
+  // The node compares them only when it next wakes up, so they can disagree with its belief for a moment.
+  const agrees = isOver === isFailed(lists.belief(observer, member))
+  return t.observer.subtraction(member, `${now} − ${then} = ${age}`, agrees ? { isOver, timeout } : null)
 }
 
 /** Sums up the observer's list: whom it accuses or, if nobody, how many members it believes alive. */
@@ -100,10 +119,15 @@ export function describeList(knowledge: Knowledge): string {
 }
 
 /** Asks what the observer cannot tell about the members that it accuses. Without any, it explains the arrows. */
-export function questionOf({ observer, others, lists, t }: Knowledge, selected: number | null): string {
+export function questionOf(
+  { observer, others, lists, goodbyeOf, t }: Knowledge,
+  selected: number | null,
+): string {
   const { hints } = t.observer
   const members = selected === null ? others : [selected]
-  const [only, ...more] = members.filter((member) => isSuspectedOrFailed(lists.belief(observer, member)))
+  const [only, ...more] = members.filter(
+    (member) => isSuspectedOrFailed(lists.belief(observer, member)) && goodbyeOf(member) === null,
+  )
   if (only === undefined) return hints.key(observer)
   return more.length === 0 ? hints.cannotTell(observer, only) : hints.cannotTellMany(observer)
 }

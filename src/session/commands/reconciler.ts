@@ -122,7 +122,7 @@ export function createReconciler(
     },
     undoStep(isLeaving) {
       const { scenario, tick } = wanted
-      const { twin, caption } = viewState.get()
+      const { twin, caption, observer, hideTruth } = viewState.get()
       return {
         branch: store.get().branch,
         scenario,
@@ -131,7 +131,7 @@ export function createReconciler(
         change: null,
         topic: topicStateOf(viewState.get()),
         returnPlace: cursor.store.get().returnPlace,
-        ...(isLeaving && { cleared: { caption } }),
+        ...(isLeaving && { cleared: { caption, observer, hideTruth } }),
       }
     },
     set(change) {

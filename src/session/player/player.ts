@@ -15,6 +15,7 @@ import { goToStep, type Moment } from '../steps/show-step.ts'
 import type { Watched } from '../store.ts'
 import type { Topic } from '../topic/topic.ts'
 import { explicitMember, type Followed, topicStateOf } from '../topic/topic-reducer.ts'
+import { isTruthHidden } from '../view-as.ts'
 import type { Controls } from './controls.ts'
 import { type Breakpoint, createPlaybackLoop } from './playback-loop.ts'
 import { type EventFilter, type PlayerState, type SearchReport, SPEEDS } from './player-state.ts'
@@ -88,7 +89,7 @@ const MAX_TAKEN = 1000
 
 /** Creates a player. `shown` returns the run at the cursor, and the topic and update that its steps follow. */
 export function createPlayer(
-  { store: runStore, viewState, cursor, commands, wanted }: CommandContext,
+  { store: runStore, viewState, registry, cursor, commands, wanted }: CommandContext,
   shown: () => StepSource & { readonly topic: Topic | null; readonly update: Followed | null },
   breakpoint: () => Breakpoint | null,
 ): Player {
@@ -201,7 +202,7 @@ export function createPlayer(
     skip(direction, unit) {
       if (unit === 'message') return player.stepMessage(direction)
       // The events are the whole cluster's.
-      if (unit === 'event' && shown().topic?.kind === 'observer' && viewState.get().hideTruth)
+      if (unit === 'event' && isTruthHidden({ store: runStore, viewState, registry }))
         return onError({ code: 'truth-hidden', values: {} })
       if (unit === 'event') return direction > 0 ? player.runToEvent() : player.backToEvent()
       return direction > 0 ? player.nextRound() : step(-1)

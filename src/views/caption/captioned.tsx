@@ -7,17 +7,16 @@ import { captionOf } from '../../model/caption/rules.ts'
 import { useCluster } from '../../model/read.ts'
 import { stepAtCursor } from '../../model/simulated/current-step.ts'
 import {
+  useIsViewedAs,
   useLive,
   useLiveValue,
   usePlayer,
   useShown,
-  useShownValue,
   useViewState,
 } from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { replyTo } from '../../session/steps/reply.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
-import { observerOf } from '../../session/view-as.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -135,7 +134,7 @@ function ReplyButton({ run: handle }: RunProps) {
   const { showReply } = useMessages().steps
   const isHeld = usePlayer(run, ({ cursorTick, lastTick }) => cursorTick >= lastTick)
   // A node cannot know that a reply is coming.
-  const isViewedAs = useShownValue(run, observerOf) !== null
+  const isViewedAs = useIsViewedAs(run)
   const step = useCapabilities(run).hasTrace && !isHeld && !isViewedAs ? stepAtCursor(run) : null
   const reply = step && replyTo(run, step)
   if (!reply) return null

@@ -87,6 +87,25 @@ describe('with the truth hidden', () => {
     ])
   })
 
+  test('a goodbye is no silence, unless it is lost', async () => {
+    const scenario = { protocol: 'all-to-all', nodes: 5 }
+    const leave = { at: 80, kind: 'leave', node: 4 }
+    const told = await viewedAt(100, [leave], scenario)
+    expect(captionOf(told)).toBe('n2 presumes n4 dead: n4 said that it was leaving.')
+    expect(readCluster(told, en).viewpoint.hint()).not.toContain('cannot tell')
+    const untold = await viewedAt(200, [{ at: 79, kind: 'cut', from: 2, to: 4 }, leave], scenario)
+    expect(captionOf(untold)).toMatch(/no newer heartbeat/)
+    expect(readCluster(untold, en).viewpoint.hint()).toContain('cannot tell')
+  })
+
+  test('Undo returns to it from another size', async () => {
+    const run = await viewedAt(170, [KILL])
+    await run.resize(12)
+    expect(run.viewState.get().observer).toBeNull()
+    await run.undo()
+    expect(run.viewState.get()).toMatchObject({ observer: 2, hideTruth: true })
+  })
+
   test('Next step stops at each of n2’s own acts, and at no other', async () => {
     const run = await viewedAt(80, [{ at: 80, kind: 'loss', percent: 30 }])
     const stops = []
@@ -120,7 +139,8 @@ describe('with the truth hidden', () => {
 describe('with the truth revealed', () => {
   test.each([
     ['nothing', 100, [], 'In truth, all the others are running.'],
-    ['a fresh crash', 100, [KILL], 'n2 has detected nothing: n3 has crashed.'],
+    ['one cut link', 200, [{ at: 80, kind: 'cut', from: 2, to: 4 }], 'In truth, all the others are running.'],
+    ['a fresh crash', 100, [KILL], 'n2 has not detected this: n3 has crashed.'],
     ['a restart', 171, [KILL, { at: 170, kind: 'restart', node: 3 }], 'n2 is wrong: n3 has restarted.'],
     [
       'the isolation of n2',
@@ -199,14 +219,24 @@ describe('Break something in secret', () => {
     expect(run.store.get().scenario.actions).toEqual([])
   })
 
-  test('breaks each other member once, and then says that none is left', async () => {
+  test('takes the place of the last secret, from the same moment', async () => {
     const run = await viewedAt(80)
-    for (const kind of [0.9, 0.9, 0, 0.5, 0]) {
-      await breakInSecret(run, 2, draws(0, kind))
-      run.player.draw(0, false)
-    }
-    const victims = run.store.get().scenario.actions.map(({ node, members }) => Number(node ?? members))
-    expect(victims).toEqual([0, 1, 3, 4])
+    await breakInSecret(run, 2, draws(0, 0))
+    await drawAt(run, 200)
+    reveal(run)
+    await breakInSecret(run, 2, draws(0, 0.5))
+    expect(run.store.get().scenario.actions).toMatchObject([{ at: 80, kind: 'freeze', node: 0 }])
+    expect(run.viewState.get().hideTruth).toBe(true)
+    expect(run.player.store.get().cursorTick).toBeLessThanOrEqual(81)
+  })
+
+  test('keeps other faults, and spares their members', async () => {
+    const actions = [KILL, { at: 80, kind: 'freeze', node: 0 }, { at: 80, kind: 'partition', members: '1' }]
+    const run = await viewedAt(90, actions)
+    await breakInSecret(run, 2, draws(0, 0))
+    expect(run.store.get().scenario.actions).toMatchObject([...actions, { at: 90, kind: 'kill', node: 4 }])
+    await run.inject({ kind: 'loss', percent: 5 })
+    await breakInSecret(run, 2, draws(0, 0))
     expect(run.store.get().error.code).toBe('nothing-to-break')
   })
 })

@@ -43,6 +43,7 @@ export function ControlBar({ run, folds }: Props) {
   const scenario = useRun(run, (state) => state.wantedScenario)
   const progress = useRun(run, (state) => state.rerunProgress)
   const slider = useStore(page.layout, (layout) => layout.taskSlider)
+  const { showsTruth } = useCapabilities(run)
   const [isOpen, setOpen] = useState(false)
   const toggle = useRef<HTMLButtonElement>(null)
   // A cluster of another size needs the room that the open settings take.
@@ -81,6 +82,7 @@ export function ControlBar({ run, folds }: Props) {
           type="button"
           className="chip quiet"
           title={t.header.change}
+          aria-disabled={!showsTruth || undefined}
           onClick={() => page.open({ kind: 'settings' })}
         >
           <Icon name="tune" />

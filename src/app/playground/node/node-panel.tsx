@@ -208,18 +208,15 @@ function FollowNext({ run, node, isBrief }: NodeProps & { readonly isBrief?: boo
   )
 }
 
-/** Shows the whole cluster as this node believes it to be. */
+/** Shows only what this node can know. */
 function ObserverButton({ run, node }: NodeProps) {
   const t = useMessages().observer
-  const sees = useViewState(run, (viewState) => viewState.observer === node)
   return (
     <button
       type="button"
-      className="quiet"
-      aria-pressed={sees}
-      disabled={run.frame.up[node] !== 1 && !sees}
+      disabled={run.frame.up[node] !== 1}
       title={t.seeTitle}
-      onClick={() => viewAs(run, sees ? null : node)}
+      onClick={() => viewAs(run, node)}
     >
       <Icon name="eye" />{' '}
       <span>

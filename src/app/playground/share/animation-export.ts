@@ -6,7 +6,7 @@ import type { Messages } from '../../../locales/index.ts'
 import { comparisonManagerOf } from '../../../model/race/comparison-manager.ts'
 import { createComparedRun } from '../../../model/race/divergence.ts'
 import { describePairing } from '../../../model/race/pairing.ts'
-import { readTracedCluster } from '../../../model/traced/cluster.ts'
+import { readCluster } from '../../../model/read.ts'
 import { type Comparison, msPerTick } from '../../../session/comparison/comparison.ts'
 import { openComparisonRun } from '../../../session/comparison/comparison-run.ts'
 import { startEncoder } from '../../../session/exports/animation/encoder.ts'
@@ -136,7 +136,7 @@ function createFramePainter(
   const panelsOf = (size: Size, scenes: readonly Scene[]) =>
     runs.map((one, side): Panel => {
       const heading = side === 0 ? names?.here : names?.there
-      const caption = readTracedCluster(one, t).caption().text
+      const caption = readCluster(one, t)?.caption().text
       return { run: one, view: 'graph', scene: scenes[side] ?? [], palette, size, heading, caption }
     }) as [Panel, ...Panel[]]
 

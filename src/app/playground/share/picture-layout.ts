@@ -1,5 +1,7 @@
 /** Lays out the stage's pictures side by side, with their headings, captions and legend, and a race's result. */
+
 import type { Messages } from '../../../locales/index.ts'
+import { shownTickOf } from '../../../model/read.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
@@ -99,7 +101,7 @@ export function layOutPicture(
 }
 
 function captionOf({ run, caption }: Panel, { transport }: Messages): string {
-  const { tick } = run.frame
+  const tick = shownTickOf(run)
   const timeBase = runTimeBase(run)
   const position = `${transport.round(roundOf(tick, timeBase))} · ${transport.time(clockAt(tick, timeBase))}`
   return caption ? `${position} — ${caption}` : position

@@ -5,10 +5,9 @@ import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { useRun, useShownValue } from '../../../model/use-run.ts'
+import { useIsViewedAs, useRun } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { observerOf } from '../../../session/view-as.ts'
 import type { TimeBase } from '../../../sim/core/time/clock.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { Icon } from '../../../ui/icon.tsx'
@@ -57,7 +56,7 @@ export function HistoryTools({ run }: RunProps) {
   const hasActed = useRun(run, (state) => state.history.length + state.undone.length > 0)
   const hasBranches = useRun(run, (state) => state.branches.length > 1)
   // The branches are named after their faults.
-  const isViewedAs = useShownValue(run, observerOf) !== null
+  const isViewedAs = useIsViewedAs(run)
   return (
     <div className="history-tools" data-over-stage>
       {hasActed && <UndoButtons run={run} />}

@@ -5,11 +5,10 @@ import { capabilitiesOf, useCapabilities } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { shownTickOf } from '../../../model/read.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { useLive, usePlayer, useRun, useShownValue, useViewState } from '../../../model/use-run.ts'
+import { useIsViewedAs, useLive, usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { SkipUnit } from '../../../session/player/controls.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { targetNode } from '../../../session/topic/topic.ts'
-import { observerOf } from '../../../session/view-as.ts'
 import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
 import { ignoreSecondClick } from '../../../ui/controls/double-click.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -135,7 +134,7 @@ export function Transport({ run }: RunProps) {
   // The lab's main button is Run tests.
   const isInLab = useStore(page.editor, ({ code }) => code?.declares !== undefined)
   const isPresenting = useViewState(run, (viewState) => viewState.present)
-  const isViewedAs = useShownValue(run, observerOf) !== null
+  const isViewedAs = useIsViewedAs(run)
   return (
     <TransportBar
       run={run}

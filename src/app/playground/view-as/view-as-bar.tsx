@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { useViewState } from '../../../model/use-run.ts'
 import { peek, type RunProps } from '../../../session/session.ts'
-import { viewAs } from '../../../session/view-as.ts'
+import { showTruth, viewAs } from '../../../session/view-as.ts'
 import { ignoreSecondClick } from '../../../ui/controls/double-click.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -43,11 +43,7 @@ export function ViewAsBar({ run, observer, children }: Props) {
               <Icon name="bolt" /> {t.secret.label}
             </button>
             {/* Both labels are laid out, so that the button keeps its width. */}
-            <button
-              type="button"
-              className="reveal-button"
-              onClick={() => run.viewState.set({ hideTruth: !isHidden })}
-            >
+            <button type="button" className="reveal-button" onClick={() => showTruth(run, isHidden)}>
               <span aria-hidden={!isHidden}>{t.reveal}</span>
               <span aria-hidden={isHidden}>{t.hide}</span>
             </button>

@@ -3,7 +3,7 @@
  * revealing them moves nothing.
  */
 
-import { difference, range, sort } from 'd3'
+import { range, sort } from 'd3'
 import { accuses, type Stance, stanceOf } from '../../../model/cards/stance.ts'
 import type { Fact, Viewpoint } from '../../../model/viewpoint.ts'
 import { type Curve, headingOn, sliceOf } from '../../../ui/draw/curve.ts'
@@ -25,7 +25,7 @@ import { ANGLES, listBox, OUTLINE_REACH, turned } from '../layout/list-placement
 import { curved, routeBetween } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { addIdleBody, bodyLabel, disc, stanceBody } from './body.ts'
-import { arrowSize, callShapes } from './messages.ts'
+import { arrowSize } from './messages.ts'
 import { holdsName } from './nodes.ts'
 
 const TAG_SIZE = 13
@@ -153,18 +153,17 @@ export function ownMessageShapes(input: SceneInput): Shape[] {
   const { cluster, kinds, muted, radius, viewport } = input
   const calls = cluster.calls().filter(({ kind }) => !muted.kinds.has(kind ?? -1))
   const [width, opacity] = calls.length > MAX_FULLY_LINKED ? [1, 0.25] : [1.5 * viewport.textScale, 0.8]
-  const received = calls.filter(({ to }) => to === cluster.viewpoint?.observer)
-  const sent = difference(calls, received)
-  const leaving = [...sent].flatMap(({ from, to, kind, progress }): Shape[] => {
-    const way = sliceOf(routeBetween(input, from, to), 0, progress)
+  return calls.flatMap(({ from, to, kind, progress }): Shape[] => {
+    const size = arrowSize(input)
+    const isSent = from === cluster.viewpoint?.observer
+    const way = sliceOf(routeBetween(input, from, to, isSent ? 0 : size / 2), 0, progress)
     const heading = directionOf(positionOf(input, from), positionOf(input, to))
-    const beside = (point: Point): Point => offsetFrom(point, heading, 0, SENT_OFFSET * radius)
+    const beside = (point: Point): Point => offsetFrom(point, heading, 0, isSent ? SENT_OFFSET * radius : 0)
     const curve: Curve = [beside(way[0]), beside(way[1]), beside(way[2])]
     const arrow = kinds[kind ?? -1]?.arrow ?? PLAIN_ARROW
     return [
       { ...curved([curve], 'ink', width), opacity },
-      ...arrowShapes(arrow, curve[2], progress > 0 ? headingOn(curve, 1) : heading, arrowSize(input), 'ink'),
+      ...arrowShapes(arrow, curve[2], progress > 0 ? headingOn(curve, 1) : heading, size, 'ink'),
     ]
   })
-  return [...callShapes(input, received, width, opacity), ...leaving]
 }
