@@ -20,7 +20,8 @@ const linkTo = (content) => `/${writeLink('run', JSON.stringify({ rules: 9, obse
 async function readPage(page) {
   const body = page.locator('body')
   const tooltips = await page.locator('[title]').evaluateAll((all) => all.map(({ title }) => title))
-  return { text: await body.textContent(), tooltips, tree: await body.ariaSnapshot() }
+  // The live region ends every second announcement with a space, and a slow page makes more of them.
+  return { text: (await body.textContent()).replace(/\s/g, ''), tooltips, tree: await body.ariaSnapshot() }
 }
 
 async function savePicture(page) {
@@ -83,7 +84,7 @@ for (const { name, scenario, faultRound, rounds, size, present } of [
       revealed.push(await page.locator('.graph-text').textContent())
     }
     expect(hidden.slice(1)).toEqual([hidden[0], hidden[0]])
-    expect(hidden[0].text).toContain('Only what n2 knows')
+    expect(hidden[0].tree).toContain('Only what n2 knows')
     expect(new Set(revealed).size).toBe(3)
   })
 
@@ -118,6 +119,34 @@ test('a class guesses at a secret fault', async ({ page }) => {
   await button(page, 'Show all nodes').click()
   await expect(page.getByRole('tab', { name: 'Matrix' })).toBeEnabled()
   await expect(page.locator('.view-as-bar')).toHaveCount(0)
+})
+
+test('an animation and a step’s picture say what the page says', async ({ page }) => {
+  const scenario = { nodes: 5, params: PARAMS, actions: [{ at: 80, ...FAULTS[1] }] }
+  await openPage(page, linkTo({ scenario, tick: 170, hideTruth: true }))
+  const text = await caption(page).textContent()
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype
+    window.painted = ''
+    CanvasRenderingContext2D.prototype.fillText = function (words, ...rest) {
+      window.painted += ` ${words}`
+      fillText.call(this, words, ...rest)
+    }
+  })
+  await openShare(page, 'Animation')
+  await page.getByLabel('From round').fill('16')
+  await page.getByLabel('Played at').selectOption('8')
+  await Promise.all([page.waitForEvent('download'), button(page, 'Save as GIF').click()])
+  const painted = await page.evaluate(() => window.painted)
+  expect(painted).toContain(text)
+  expect(painted).not.toMatch(/paused (since|for)|only paused|wrong/)
+  await page.keyboard.press('Escape')
+
+  // The step lies between two ticks, at a point that depends on how many steps the other nodes have there.
+  await page.keyboard.press(']')
+  await expect(caption(page)).toHaveAttribute('data-rule', 'observer-step')
+  await expect(page.locator('.position span')).toHaveText('4.25 s')
+  expect(await savePicture(page)).toMatch(/round 17 · 4\.25\ss/)
 })
 
 test('a playlist’s stop keeps the truth hidden, and a stored observer opens revealed', async ({ page }) => {

@@ -54,7 +54,7 @@ export function createNarrator(run: Run): (shown: Shown) => string {
     if (motion !== last.motion)
       sentences.push(typeof motion === 'number' ? describePosition(run, t) : t.transport.playing[motion])
     const observed = observerOf(run) === null ? null : readCluster(run, t)
-    if (observed) sentences.push(tellAsObserver(observed))
+    if (observed) sentences.push(tellAsObserver(observed, hasStepped))
     else if (!isNewPrompt || !prompt.isNarration) {
       const events = hasStepped ? passed.filter((event) => !isInCaption(run, event)) : passed
       sentences.push(describeEvents(feed, events, t))
@@ -71,20 +71,18 @@ export function createNarrator(run: Run): (shown: Shown) => string {
 }
 
 /**
- * Creates a function that returns the caption of View as, and the line below it if that is new. During playback it
- * returns '' until the observer changes a belief.
+ * Creates a function that returns those lines of View as's caption that are new, and the first also after a step. During
+ * playback it returns '' until the observer changes a belief.
  */
-function createObserverNarrator(): (cluster: Cluster) => string {
-  let last = { beliefs: '', hint: '' }
-  return ({ order, focus, belief, motion, caption, viewpoint }) => {
-    const now = {
-      beliefs: order.map((member) => belief(focus, member)).join(),
-      hint: viewpoint?.hint() ?? '',
-    }
-    if (motion === 'playing' && now.beliefs === last.beliefs) return ''
-    const hint = now.hint === last.hint ? [] : [now.hint]
-    last = now
-    return [caption().text, ...hint].join(' ')
+function createObserverNarrator(): (cluster: Cluster, hasStepped: boolean) => string {
+  let last = { beliefs: '', text: '', hint: '' }
+  return ({ order, focus, belief, motion, caption, viewpoint }, hasStepped) => {
+    const beliefs = order.map((member) => belief(focus, member)).join()
+    if (motion === 'playing' && beliefs === last.beliefs) return ''
+    const [text, hint] = [caption().text, viewpoint?.hint() ?? '']
+    const lines = [(hasStepped || text !== last.text) && text, hint !== last.hint && hint]
+    last = { beliefs, text, hint }
+    return lines.filter(Boolean).join(' ')
   }
 }
 
