@@ -32,6 +32,27 @@ test('a right number with decimals reaches the student, and is marked', async ({
   }
 })
 
+test('the editor asks what 1.775 means, and takes the largest number that a file may have', async ({
+  page,
+}) => {
+  await openPage(page, '/?at=playlist')
+  await addQuestion(page, 1, 'number')
+  const field = page.getByLabel('The right number')
+  await field.fill('1.775')
+  await expect(button(page, '1775')).toBeVisible()
+  await button(page, '1.775').click()
+  await page.reload()
+  await page.getByRole('button', { name: 'Edit stop 1' }).click()
+  await expect(field).toHaveValue('1.775')
+  await expect(field).toHaveAttribute('aria-valuenow', '1.775')
+  await field.fill('1,000,000')
+  await button(page, 'Share playlist').click()
+  const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
+  await page.goto('about:blank')
+  await page.goto(link)
+  await expect(page.getByRole('slider', { name: 'Your prediction' })).toHaveAttribute('max', '1000000')
+})
+
 test('an unfinished stop is named and opened, and nothing is presented or shared', async ({ page }) => {
   const expectRefusal = async (name: string, place: number) => {
     await button(page, name).click()

@@ -154,6 +154,7 @@ function readingsOf(written: string, { unit }: NumberBlank): readonly number[] {
   if (reading.kind === 'value') return [reading.value]
   if (reading.kind === 'ambiguous') return reading.values
   const duration = unit === 'seconds' ? parseNumber(written, { fractional: true, unit: 'ms' }) : null
+  if (duration?.kind === 'ambiguous') return duration.values.map((ms) => ms / 1000)
   return duration?.kind === 'value' ? [duration.value / 1000] : []
 }
 

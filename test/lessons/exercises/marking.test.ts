@@ -151,7 +151,9 @@ test('answers are read as people write them', () => {
   expect(['1,560', '1 560', '１５６０'].map((text) => replyTo(rates, 2, text))).toEqual(
     Array(3).fill('right'),
   )
-  expect(['3 s', '3000ms', '3.00'].map((text) => replyTo(rates, 3, text))).toEqual(Array(3).fill('right'))
+  expect(
+    ['3 s', '3000ms', '3.00', '3.000 s', '3,000 ms', '3.000秒'].map((text) => replyTo(rates, 3, text)),
+  ).toEqual(Array(6).fill('right'))
   expect(['0,77', '0.773 %'].map((text) => replyTo(losses, 1, text))).toEqual(['right', 'right'])
   expect(['three', ' '].map((text) => replyTo(rates, 0, text))).toEqual(['unreadable', 'empty'])
 })

@@ -139,7 +139,7 @@ type Kind = keyof typeof NEW_FORMS
 
 /** The range of the students' answers. */
 function rangeFor(right: number) {
-  return { minimum: 0, maximum: Math.max(10, Math.ceil(right * 3)) }
+  return { minimum: 0, maximum: Math.min(Math.max(10, Math.ceil(right * 3)), MAX_NUMBER) }
 }
 
 /** How the question is answered, and the right answer. */
@@ -168,7 +168,7 @@ function AnswerFields({ id, place, stop: { form, answered }, scenario, edit }: F
           <NumberField
             id={`${id}-number`}
             keptAs={`stop ${place} right`}
-            spec={{ minimum: 0, maximum: MAX_NUMBER / 10, decimals: MAX_DECIMALS }}
+            spec={{ minimum: 0, maximum: MAX_NUMBER, decimals: MAX_DECIMALS }}
             value={form.right}
             change={(right) =>
               edit({ form: { ...form, ...(!Number.isNaN(right) && rangeFor(right)), right } })

@@ -91,9 +91,11 @@ export function parseNumber(text: string, spec: NumberSpec = {}): Reading<number
   const isScaled = terms.length > 1 || lastSize !== 1
   // Removes the binary error of a conversion (1.1 × 1000), and turns −0 into 0.
   const exact = (sum: number): number => sign * (isScaled ? withoutBinaryError(sum) : sum) + 0
-  // Nobody writes a whole number with a comma and three decimals.
-  const isGrouped = !spec.fractional && !isScaled && unsigned.includes(',')
-  return choose(exact(usual), exact(isGrouped ? usual : other), spec)
+  // Where three decimals are too many, three digits after a mark are a group. After a conversion, as from
+  // seconds to ticks, they may be decimals even if the result has to be whole.
+  const prefersGroups = !spec.fractional && (spec.decimals ?? 0) < 3 && !isScaled
+  const isGrouped = prefersGroups && unsigned.includes(',')
+  return choose(exact(usual), exact(isGrouped ? usual : other), spec, prefersGroups)
 }
 
 /** Whether a value is one that the spec allows. */
@@ -126,9 +128,11 @@ function toAsciiDigit(digit: string): string {
 }
 
 /** `usual` reads a dot as the decimal mark and a comma as a group mark; `other` reads them the other way. */
-function choose(usual: number, other: number, spec: NumberSpec): Reading<number> {
+function choose(usual: number, other: number, spec: NumberSpec, prefersGroups: boolean): Reading<number> {
   if (usual === other || !fitsSpec(other, spec)) return { kind: 'value', value: usual }
-  if (!spec.fractional && !Number.isInteger(usual)) return { kind: 'value', value: other }
+  // If the usual reading is too fine, the other one is either meant, or too far off to be offered.
+  if (!spec.fractional && !fitsDecimals(usual, spec.decimals))
+    return { kind: 'value', value: prefersGroups ? other : usual }
   return { kind: 'ambiguous', values: [usual, other].sort((a, b) => a - b) }
 }
 

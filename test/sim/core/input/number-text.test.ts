@@ -11,6 +11,30 @@ const MS: NumberSpec = { unit: 'ms', minimum: 1, maximum: 600_000, timeBase }
 const ROUNDS: NumberSpec = { unit: 'rounds', fractional: true, timeBase }
 const PERCENT: NumberSpec = { unit: 'percent', minimum: 0, maximum: 100 }
 
+describe('three decimals are never taken for thousands', () => {
+  const ANSWER: NumberSpec = { minimum: 0, maximum: 1_000_000, decimals: 3 }
+  const SECONDS: NumberSpec = { ...MS, bareUnit: 's', maximum: 1e9 }
+
+  test.each([
+    ['1.775', ANSWER, [1.775, 1775]],
+    ['2,500', ANSWER, [2.5, 2500]],
+    ['１２。３４５', ANSWER, [12.345, 12_345]],
+    ['1.775', SECONDS, [1775, 1_775_000]],
+    ['1.775', ROUNDS, [1.775, 1775]],
+  ])('%s in %j is a question', (text, spec, values) => {
+    expect(parseNumber(text, spec)).toEqual({ kind: 'ambiguous', values })
+  })
+
+  test.each([
+    ['1.775', { ...ANSWER, maximum: 10 }, 1.775],
+    ['1.775', LOSS, 1.775],
+    ['1.234 rounds', MS, 308.5],
+    ['1.234 s', { unit: 'ticks', timeBase }, 49.36],
+  ])('%s in %j is %d, even if that is too fine', (text, spec, value) => {
+    expect(parseNumber(text, spec)).toEqual({ kind: 'value', value })
+  })
+})
+
 describe('a number', () => {
   // biome-ignore format: a table.
   const clear: readonly (readonly [NumberSpec, Readonly<Record<string, number>>])[] = [
