@@ -7,10 +7,8 @@ import { Command, Option } from 'commander'
 import { describeDoubt, describeRefusal } from '../../interop/logs/describe.ts'
 import { COMMAND_LIMITS } from '../../interop/logs/errors.ts'
 import { diagnose } from '../../interop/logs/findings/findings.ts'
-import { buildIncident, isEndOfPath } from '../../interop/logs/incident.ts'
-import { hostIdOf } from '../../interop/logs/members/attribute.ts'
-import { redisHostNames } from '../../interop/logs/members/identify.ts'
-import { type LogFile, type Logs, type LogsResult, readLogs } from '../../interop/logs/read.ts'
+import { buildIncident } from '../../interop/logs/incident.ts'
+import { type LogFile, type LogsResult, readLogs } from '../../interop/logs/read.ts'
 import { type TimeDoubt, timeDoubtOf } from '../../interop/logs/time/doubts.ts'
 import { DATE_ORDERS, type DateOrder } from '../../interop/logs/time/time.ts'
 import { parseZoneOffset, spellZoneOffset, ZONE_NAMES, type Zones } from '../../interop/logs/time/zones.ts'
@@ -20,6 +18,7 @@ import { LOGGED_SYSTEMS, type LoggedSystem } from '../../sim/trace/incident.ts'
 import type { Context } from '../context.ts'
 import { CliError, reasonOf } from '../errors.ts'
 import { nameOf } from '../input.ts'
+import { createHostNames, type HostNames } from '../log-hosts.ts'
 import { quoteBlock, quoteReport, reportOf, textOf } from '../logs-report.ts'
 import { parseDecimal } from '../options.ts'
 import { examples } from '../output.ts'
@@ -107,13 +106,13 @@ function parseYear(text: string): number {
 const quoted = (name: string): string => (/^[\w./:@-]+$/.test(name) ? name : `"${name}"`)
 
 /** The sentence that names the option for a doubt, if there is one. */
-function wayOut(doubt: TimeDoubt): string[] {
+function wayOut(doubt: TimeDoubt, { shortest }: HostNames): string[] {
   switch (doubt.kind) {
     case 'dates':
       return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
     case 'clock': {
       const { behind, ahead, gapMs } = doubt
-      const flag = (host: string, ms: number): string => `--offset ${quoted(host)}=${ms / 1000}s`
+      const flag = (host: string, ms: number): string => `--offset ${quoted(shortest(host))}=${ms / 1000}s`
       return [
         `If ${behind.name} is behind, add ${flag(behind.host, gapMs)} or more.`,
         `If ${ahead.name} is ahead, add ${flag(ahead.host, -gapMs)} or less.`,
@@ -125,7 +124,8 @@ function wayOut(doubt: TimeDoubt): string[] {
     case 'zone':
     case 'zone-name': {
       const offset = doubt.fittingMinutes === undefined ? 'OFFSET' : spellZoneOffset(doubt.fittingMinutes)
-      const flags = doubt.names.map((name) => `--zone ${quoted(name)}=${offset}`)
+      const names = doubt.kind === 'zone' ? doubt.names.map(shortest) : doubt.names
+      const flags = names.map((name) => `--zone ${quoted(name)}=${offset}`)
       return offset === 'OFFSET'
         ? [`Add ${flags.join(' ')} with the offset from UTC, such as +08:00, -06:00 or +00:00.`]
         : [`If that is right, add ${flags.join(' ')}.`]
@@ -160,12 +160,14 @@ async function run(args: readonly string[], options: Options, context: Context):
   const zones = Object.groupBy(options.zone ?? [], ([name]) =>
     ZONE_NAMES.includes(name) ? 'named' : 'hosts',
   )
+  const writers = byHost(options.writer, createHostNames(logs, { pool: options.pool }))
+  const hosts = createHostNames(logs, { pool: options.pool, writers })
   const corrections = {
     pool: options.pool,
     dateOrder: options.dates,
-    writers: byHost(options.writer, logs),
-    offsetsMs: byHost(options.offset, logs),
-    zones: new Map([...(zones.named ?? []), ...byHost(new Map(zones.hosts), logs)]),
+    writers,
+    offsetsMs: byHost(options.offset, hosts),
+    zones: new Map([...(zones.named ?? []), ...byHost(zones.hosts, hosts)]),
     year: options.year,
   }
   const { incident, summary, otherLines } = buildIncident(logs, corrections)
@@ -174,28 +176,24 @@ async function run(args: readonly string[], options: Options, context: Context):
   const result = { logs, corrections, incident, summary, otherLines, ...diagnose(incident, summary) }
   const doubt = timeDoubtOf(logs, corrections, result)
   if (doubt) {
-    const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt)].join(' ')
+    const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt, hosts)].join(' ')
     throw new CliError(printable(`${sentences}\n     ${doubt.line.text.replaceAll('\n', ' ')}`))
   }
   context.stdout(`${options.json ? JSON.stringify(reportOf(result)) : printable(textOf(result))}\n`)
 }
 
-/** Keys an option's values by host. A host that is known only by its file can be given by the end of its path. */
-function byHost<T>(given: ReadonlyMap<string, T> | undefined, { events, writers }: Logs): Map<string, T> {
-  const hostNames = redisHostNames(writers)
-  const hosts = [...new Set(events.map(hostIdOf))]
+/** Keys an option's values by the hosts' ids. */
+function byHost<T>(given: Iterable<readonly [string, T]> | undefined, hosts: HostNames): Map<string, T> {
   const { names } = messages.logFindings
   return new Map(
-    [...(given ?? [])].map(([name, value]) => {
-      const matches = hosts.includes(name)
-        ? [name]
-        : hosts.filter((host) => isEndOfPath(name, host) || hostNames.get(host) === name)
-      if (matches.length === 1) return [matches[0] as string, value]
+    [...(given ?? [])].flatMap(([name, value]) => {
+      const { ids, isAmbiguous } = hosts.find(name)
+      if (ids.length > 0 && !isAmbiguous) return ids.map((id) => [id, value] as const)
       throw new CliError(
         printable(
-          matches.length > 1
-            ? `Several files are called ${name}: ${names(matches)}. Add the folder.`
-            : `No host is called ${name}. The logs have ${names(hosts)}.`,
+          isAmbiguous
+            ? `${name} could mean several hosts. Name one of them: ${names(ids.map(hosts.shortest))}.`
+            : `No host is called ${name}. The logs have ${names(hosts.ids().map(hosts.shortest))}.`,
         ),
       )
     }),

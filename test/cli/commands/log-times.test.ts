@@ -1,7 +1,7 @@
 /** `logs` does not guess a time that an outage depends on. It names the line, and the option that settles it. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { cli } from '../../support/cli.ts'
@@ -27,6 +27,41 @@ async function read(hosts: Record<string, string[]>, ...flags: string[]) {
   const report = stdout ? JSON.parse(stdout) : undefined
   return { report, stderr, outages: report?.outages.map(({ start, durationMs }) => [start, durationMs]) }
 }
+
+describe('a host in an option', () => {
+  const local = outage('2026/03/04 14:55:#')
+  const birch = [serf('2026/03/04 14:50:00', 'Join', 'birch'), ...local]
+  function folderWith(file: string, lines: string[]): string {
+    const folder = mkdtempSync(join(tmpdir(), 'logs-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    writeFileSync(join(folder, 'alder.log'), IN_UTC.join('\n'))
+    writeFileSync(join(folder, file), lines.join('\n'))
+    return folder
+  }
+
+  test.each([
+    ['birch.log', birch, ['birch', 'birch.log']],
+    ['b.log', local, ['b', 'b.log']],
+    ['10.0.0.2.log.1', local, ['10.0.0.2', '10.0.0.2.log.1']],
+    ['second-host.txt', ['birch:', ...local], ['birch', 'second-host', 'second-host.txt']],
+    ['NPT.log', local, ['NPT.log']],
+  ])('%s goes by its path and its names, and the shortest is suggested', async (file, lines, names) => {
+    const folder = folderWith(file, lines)
+    expect((await cli(['logs', folder])).stderr).toContain(`add --zone ${names[0]}=+05:45.`)
+    for (const name of [...names, join(folder, file), relative('.', join(folder, file))])
+      for (const flag of [`--zone=${name}=+05:45`, `--offset=${name}=-345m`]) {
+        const { stdout, stderr } = await cli(['logs', folder, '--json', flag])
+        expect(stderr).toBe('')
+        expect(JSON.parse(stdout).outages.map(({ start, durationMs }) => [start, durationMs])).toEqual(ONE)
+      }
+  })
+
+  test('goes by the name that --writer gives it', async () => {
+    const folder = folderWith('b.log', local)
+    const { stdout } = await cli(['logs', folder, '--json', '--writer=b=birch', '--zone=birch=+05:45'])
+    expect(JSON.parse(stdout).outages).toHaveLength(1)
+  })
+})
 
 describe('zones', () => {
   test('CST beside UTC is refused, and the suggested option gives one outage', async () => {

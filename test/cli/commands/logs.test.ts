@@ -59,7 +59,7 @@ test('a file goes by its base name, with as many folders as tell it from the oth
     return join(folder, host, 'a.log')
   })
   expect((await cli(['logs', ...paths, '--offset=a.log=1s'])).stderr).toContain(
-    'Several files are called a.log',
+    `a.log could mean several hosts. Name one of them: ${join('east', 'a')} and ${join('west', 'a')}.`,
   )
   const { stdout } = await cli(['logs', ...paths, `--writer=${join('west', 'a.log')}=alder`])
   expect(stdout).toContain(` ${join('east', 'a.log')} and alder `)
