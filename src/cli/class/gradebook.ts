@@ -67,9 +67,9 @@ export function marksOf(files: readonly GradedFile[]): Mark[] {
   })
 }
 
-/** The lab's example passes most of the tests, but the student did not write it. */
+/** The student did not write a template, so it earns neither its tests nor a 0. It may be the wrong file. */
 function withoutUnearnedMark(row: StudentRow): StudentRow {
-  if (row.unchanged === null || passedCount(row) === 0) return row
+  if (row.unchanged === null) return row
   const reason = "Not graded. The script is one of the lab's templates, and has none of the student's work."
   return { ...row, passed: false, reason, limit: 'unchanged template' }
 }

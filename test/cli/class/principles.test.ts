@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
-import { SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
+import { SKELETON_SCRIPT, STARTER_SCRIPT, TEMPLATES } from '../../../src/sim/script/templates.ts'
 import { TIMEOUT_MS } from '../../support/cases.ts'
 import { folderWith } from '../../support/folder.ts'
 import { cliWithoutFigures, gradeInPlace, scriptThat } from '../../support/grade.ts'
@@ -254,17 +254,20 @@ describe('a 0 needs evidence', () => {
   })
 })
 
-test('an unchanged template earns no mark, but a script that was made from it does', async () => {
-  const folder = folderWith({
-    'A_1_assignsubmission_file/g.js': `// By A\n${STARTER_SCRIPT}`,
-    'B_2_assignsubmission_file/g.js': STARTER_SCRIPT.replace('5000', '4000'),
-  })
-  const stdin = 'Identifier,Full name,Grade\nParticipant 1,A,\nParticipant 2,B,'
-  const sheet = await gradeInPlace(['--fill', '-', '--column', 'Grade', folder], { stdin })
-  expect(sheet.stdout).toBe(`${stdin}9`)
-  expect(sheet.stderr).toContain('A (1): unchanged template')
-  expect(await rowsOf({ 'a.js': STARTER_SCRIPT, 'b.js': own('b') }, '--csv')).toEqual(['a -, b 9', 1])
-})
+test.each(Object.entries(TEMPLATES))(
+  'the unchanged %s earns no mark, but a changed template does',
+  async (_, template) => {
+    const folder = folderWith({
+      'A_1_assignsubmission_file/g.js': `// By A\n${template}`,
+      'B_2_assignsubmission_file/g.js': STARTER_SCRIPT.replace('5000', '4000'),
+    })
+    const stdin = 'Identifier,Full name,Grade\nParticipant 1,A,\nParticipant 2,B,'
+    const sheet = await gradeInPlace(['--fill', '-', '--column', 'Grade', folder], { stdin })
+    expect(sheet.stdout).toBe(`${stdin}9`)
+    expect(sheet.stderr).toContain('A (1): unchanged template')
+    expect(await rowsOf({ 'a.js': template, 'b.js': own('b') }, '--csv')).toEqual(['a -, b 9', 1])
+  },
+)
 
 test('--failures may not be among the students, where a second run would grade it', async () => {
   const folder = folderWith(TWO)
