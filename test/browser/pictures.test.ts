@@ -143,6 +143,49 @@ test('a race is saved with both runs and its result, in every format', async ({ 
   await expectSaved('Stop recording and save')
 })
 
+test('a race is saved with the level of detail of the stage, and explains rings only if it has any', async ({
+  page,
+}) => {
+  const BUBBLE = squeezed('Each of these presumes n2 dead')
+  const RINGS = squeezed('Messages with a ring')
+  await page.setViewportSize({ width: 1280, height: 800 })
+  const crash = { nodes: 5, params: { tFailMs: 2000 }, actions: [{ at: 80, kind: 'kill', node: 2 }] }
+  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: crash }))}`)
+  await call(page, 'twin', { ...crash, params: { tFailMs: 2500 } })
+  await call(page, 'step', 20)
+  await expect(page.getByText('Each of these presumes n2 dead')).toHaveCount(2)
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
+      window.written += text
+      fillText.call(this, text, ...rest)
+    }
+  })
+  const wordsOf = async (name: string): Promise<string> => {
+    await page.evaluate(() => {
+      window.written = ''
+    })
+    await Promise.all([page.waitForEvent('download'), button(page, name).click()])
+    return squeezed(await page.evaluate(() => window.written))
+  }
+  await openShare(page, 'Picture', 'Animation')
+  await page.getByLabel('From round').fill('19')
+  await page.getByLabel('Played at').selectOption('8')
+  const stills = [(await savePicture(page)).words, await wordsOf('Picture (PNG)')]
+  for (const words of stills) expect(words).not.toContain(RINGS)
+  for (const words of [...stills, await wordsOf('Save as GIF')]) {
+    expect(words).toContain(BUBBLE)
+    expect(words).not.toContain('self')
+  }
+
+  await page.goto('about:blank')
+  await openRun(page)
+  await call(page, 'twin', { ...SCENARIO, params: { fanout: 3 } })
+  await call(page, 'seek', 21)
+  await openShare(page, 'Picture')
+  expect((await savePicture(page)).words).toContain(RINGS)
+})
+
 test('a picture says whose beliefs it shows', async ({ page }) => {
   await openRun(page, { observer: 1 })
   await expect(page.locator('.stage-caption')).toHaveText('n1 has not detected this: n4 has crashed.')

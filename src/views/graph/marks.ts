@@ -8,7 +8,7 @@ import { createStore } from '../../session/store.ts'
 import { beliefName, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { cutLinks } from './layers/faults.ts'
-import { endsAtStoppedNode } from './layers/messages.ts'
+import { endsAtStoppedNode, isOnlyInThisRun } from './layers/messages.ts'
 import { hasDots } from './layers/nodes.ts'
 import { ringedNode } from './layers/outlines.ts'
 import { ringsShown } from './layers/ring.ts'
@@ -166,6 +166,7 @@ function marksIn(input: SceneInput): string[] {
     new: level === 'table' && messages.length > 0 && !input.isRoundOver && lists !== null,
     news: messages.some(({ isNews, isRedundant }) => isNews && !isRedundant),
     message: messages.length > 0,
+    'only in this run': messages.some((message) => isOnlyInThisRun(input, message)),
     stream: messages.some(({ isStream }) => isStream),
     'state lost':
       messages.some((message) => message.loss !== null && isCrossedOut(message)) ||

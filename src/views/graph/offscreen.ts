@@ -34,7 +34,8 @@ export function createOffscreenGraph(
       const { version, capacity } = run.details
       const cluster = readCluster(run, t)
       if (cluster === null) return []
-      const staging = stage.step(cluster, run.viewState.get(), viewport, elapsedMs)
+      const state = { ...run.viewState.get(), isRacing: compared !== null }
+      const staging = stage.step(cluster, state, viewport, elapsedMs)
       const input = sceneInputOf(run, cluster, staging, context)
       const scene = wholePicture(input)
       publishMarks(run, input)

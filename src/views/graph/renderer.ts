@@ -234,7 +234,8 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       const cluster = drawn && readCluster(run, drawn.input.t)
       if (!drawn || !cluster || !viewport) return null
       const { t, compared } = drawn.input
-      const staging = createStage().step(cluster, run.viewState.get(), viewport, AT_ONCE)
+      const state = { ...run.viewState.get(), isRacing: compared !== null }
+      const staging = createStage().step(cluster, state, viewport, AT_ONCE)
       const input = sceneInputOf(run, cluster, staging, { t, compared, pointed: null, sideA: null })
       return paintedOf(input, graphScene(input))
     },

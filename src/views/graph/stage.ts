@@ -73,7 +73,7 @@ function showsOneRow(
   { zoom }: Viewport,
 ): boolean {
   // In a presented comparison, each graph has half the screen, which is too narrow for whole lists.
-  if (present) return oneRow || view === COMPARE
+  if (present) return Boolean(oneRow || isRacing || view === COMPARE)
   // A comparison of a failure or an update is about one member. Whole lists return when the user zooms in.
   return Boolean(isRacing && zoom.k === 1 && (cluster.spread || cluster.isAboutFailure?.()))
 }

@@ -10,6 +10,7 @@ import type { Palette } from '../../../ui/draw/palette.ts'
 import { createPen, textWidth, wrapText } from '../../../ui/draw/pen.ts'
 import type { PaintedScene } from '../../../ui/draw/picture-source.ts'
 import type { Scene, Shape } from '../../../ui/draw/shape.ts'
+import { marksOf } from '../../../views/graph/marks.ts'
 import { legendItems } from '../../../views/legend/items.ts'
 import { SYMBOL_SIZE } from '../../../views/legend/symbols.ts'
 import { viewByName } from '../../../views/registry.ts'
@@ -91,13 +92,17 @@ export function layOutPicture(
   writeAcross(race && [...race.figures, ...race.notes].join('\n'), CAPTION_SIZE)
   const legend = drawLegend(panels, t, y, width, scale)
   y = legend.bottom
-  if (panels.filter(({ view }) => view === 'graph').length > 1) writeAcross(t.compare.marksHint, LEGEND_SIZE)
+  if (panels.some(hasRingedMessages)) writeAcross(t.compare.marksHint, LEGEND_SIZE)
   return {
     size: { width, height: y + (MARGIN / 2) * scale },
     palette,
     panels: columns.map((panel) => ({ ...panel, y: top })),
     text: [...text, ...legend.shapes],
   }
+}
+
+function hasRingedMessages({ run, view }: Panel): boolean {
+  return view === 'graph' && marksOf(run).get().names?.has('only in this run') === true
 }
 
 function captionOf({ run, caption }: Panel, { transport }: Messages): string {

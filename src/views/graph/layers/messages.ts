@@ -37,6 +37,11 @@ export function isPointed({ pointed }: SceneInput, { from, seq }: ShownMessage):
   return pointed?.kind === 'message' && pointed.from === from && pointed.seq === seq
 }
 
+/** Whether a message gets a ring because the other run of a comparison did not send it. */
+export function isOnlyInThisRun({ compared }: SceneInput, message: SceneInput['messages'][number]): boolean {
+  return message.loss === null && !message.isRedundant && compared?.lacks(message) === true
+}
+
 export function lossMark(at: Point, size: number, opacity = 1): Shape {
   return { shape: 'cross', x: at.x, y: at.y, size: 0.65 * size, ink: 'alarm', width: 0.28 * size, opacity }
 }
@@ -135,7 +140,7 @@ const NEWS_SIZE = 1.25
 const REDUNDANT_SIZE = 0.7
 
 export function messageShapes(input: SceneInput): Shape[] {
-  const { messages, calls, kinds, cluster, compared, speech, viewport } = input
+  const { messages, calls, kinds, cluster, speech, viewport } = input
   const size = arrowSize(input)
   const trails = new Map<Ink, number[]>()
   const heads: Shape[] = []
@@ -165,7 +170,8 @@ export function messageShapes(input: SceneInput): Shape[] {
     // A message on a stream has a double trail, and a datagram has a single one.
     for (const aside of isStream ? [-0.35 * size, 0.35 * size] : [0])
       for (const { x, y } of [tail, at]) points.push(x - heading.y * aside, y + heading.x * aside)
-    if (compared?.lacks(message) || isPointed(input, message)) heads.push(disc(at, 1.7 * size, null, 'ink'))
+    if (isOnlyInThisRun(input, message) || isPointed(input, message))
+      heads.push(disc(at, 1.7 * size, null, 'ink'))
     heads.push(...arrowShapes(arrow, at, heading, isNews ? NEWS_SIZE * size : size, ink))
   }
   const width = size < 6 ? 1 : 0.2 * size
