@@ -27,6 +27,7 @@ const chosen: ViewState = {
   chart: 'traffic',
   accused: 1,
   explained: { observer: 2, subject: 1, tick: 33.25, auto: true },
+  hideTruth: true,
 }
 
 describe('the view state', () => {
@@ -56,6 +57,7 @@ describe('the view state', () => {
       chart: null,
       accused: null,
       explained: null,
+      hideTruth: false,
     })
   })
 
@@ -103,6 +105,7 @@ describe('the view state', () => {
       chart: null,
       accused: null,
       explained: null,
+      hideTruth: false,
     })
   })
 
@@ -119,6 +122,7 @@ describe('the view state', () => {
     expect(fitted(1)).toEqual({
       ...chosen,
       explained: null,
+      hideTruth: false,
       accused: null,
       story: null,
       selected: null,

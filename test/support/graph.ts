@@ -70,7 +70,7 @@ export function areasByLevel(run) {
   for (let height = 2400; height > 60; height /= 1.07) {
     const area = { width: 1.5 * height, height }
     const { level } = createStage().step(
-      readTracedCluster(run, en),
+      readCluster(run, en),
       { arrange: 'links' },
       viewportOf({ area }),
       AT_ONCE,

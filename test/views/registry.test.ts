@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { capabilitiesOf } from '../../src/model/capabilities.ts'
 import { withComparisonCommands } from '../../src/session/comparison/commands.ts'
+import { createViewState } from '../../src/session/view-state.ts'
 import { antiEntropy } from '../../src/sim/protocols/anti-entropy.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
 import { legendOf, simulated, VIEW_NAMES, whyUnsupported } from '../../src/views/registry.ts'
@@ -40,7 +41,10 @@ test.each([
 ] as const)(
   'a recording of kind %s disables the views whose needs it lacks (%#)',
   (kind, protocol, reason, disabled) => {
-    const has = capabilitiesOf({ simulation: kind === 'incident' ? null : { protocol, kind } })
+    const has = capabilitiesOf({
+      simulation: kind === 'incident' ? null : { protocol, kind },
+      viewState: createViewState(),
+    })
     const reasons = VIEW_NAMES.flatMap((name) => whyUnsupported(name, has, en.views) ?? [])
     expect(reasons).toEqual(disabled.map((name) => en.views[reason](en.views.names[name] as string)))
   },

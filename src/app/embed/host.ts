@@ -21,6 +21,9 @@ const RETRY_WINDOW_MS = 2000
 export function listenToHost(page: Page, api: Playground): void {
   const run = peek(page.run)
   const guard = storedTextGuardOf(page)
+  // Scrolling past the frame is no use of it, so a mere touch does not count.
+  for (const type of ['click', 'keydown'])
+    addEventListener(type, ({ isTrusted }) => isTrusted && guard.noteUse(), { capture: true })
   const listeners: MessagePort[] = []
   // A busy page answers a whole backlog of retries at once, and a host keeps the first or the last of those
   // ports. The ones in between are spare.

@@ -13,6 +13,8 @@ const RETURNS_TEXT: readonly (keyof Playground)[] = ['link', 'edit', 'twin']
 export interface StoredTextGuard {
   /** Call this before the page opens a run from storage without being asked by the user. */
   noteStoredRun(): void
+  /** Call this when the user clicks or types in the page. */
+  noteUse(): void
   /** Makes a host's call. It rejects instead of returning stored text, until the user has used the page. */
   call(command: keyof Playground, send: () => Promise<unknown>): Promise<unknown>
 }
@@ -29,9 +31,6 @@ function createStoredTextGuard({ run, language }: Page): StoredTextGuard {
   let hasStoredRun = false
   let isUsed = false
   const hostScripts = new Set<string | undefined>([undefined])
-  // Scrolling past the frame is no use of it, so a mere touch does not count.
-  for (const type of ['click', 'keydown'])
-    addEventListener(type, ({ isTrusted }) => (isUsed ||= isTrusted), { capture: true })
 
   const refuseStoredText = (): void => {
     if (isUsed || !hasStoredRun) return
@@ -43,6 +42,9 @@ function createStoredTextGuard({ run, language }: Page): StoredTextGuard {
   return {
     noteStoredRun() {
       hasStoredRun = true
+    },
+    noteUse() {
+      isUsed = true
     },
     async call(command, send) {
       const returnsText = RETURNS_TEXT.includes(command)

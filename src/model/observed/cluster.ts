@@ -87,7 +87,7 @@ export function readObservedCluster(run: Run, observer: number, t: Messages): Cl
     if (failedSearch) return line('no-step', failedSearch)
     const truth = facts && truthOf(knowledge, facts, examined)
     if (step) {
-      const sent = step.sends().length > 0 ? t.observer.hints.sent(observer) : ''
+      const sent = step.sends.length > 0 ? t.observer.hints.sent(observer) : ''
       const hint = examined === null ? sent : describeEntry(knowledge, examined)
       return line('step', describeStep(knowledge, step), truth?.text ?? hint)
     }

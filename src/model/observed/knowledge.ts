@@ -82,7 +82,7 @@ export function ownMessages(run: Run, observer: number, step: Happening | null):
   return happenings.flatMap(({ from, flight, sends, tick }) => {
     const ticks = player.isAnimating ? shownTick - tick : Number.POSITIVE_INFINITY
     const progress = LAST_SEEN * Math.min(1, ticks / (LEAVING_ROUNDS * trace.ticksPerRound))
-    const sent = sends().map(({ to, kind }) => ({ from: observer, to, kind, progress, isLost: false }))
+    const sent = sends.map(({ to, kind }) => ({ from: observer, to, kind, progress, isLost: false }))
     return from < 0 ? sent : [{ from, to: observer, kind: flight?.kind, progress: 1, isLost: false }, ...sent]
   })
 }

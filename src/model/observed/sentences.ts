@@ -157,7 +157,7 @@ export function describeStep({ protocol, observer, t }: Knowledge, step: Happeni
   )
   if (updated.length > 0 && from >= 0)
     sentences.push(words.updates(stampName(protocol, t), namesOf(updated, t)))
-  for (const [kind, alike] of groups(step.sends(), (message) => message.kind)) {
+  for (const [kind, alike] of groups(step.sends, (message) => message.kind)) {
     const receivers = namesOf([...new Set(alike.map(({ to }) => to))], t)
     sentences.push(words.sends(sentences.length === 0 ? observer : null, nameOf(kind), receivers))
   }

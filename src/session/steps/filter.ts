@@ -52,7 +52,7 @@ export function createFilter(
 /** Whether a node reads a message, changes a belief or sends. It never learns of a message that is lost or waiting. */
 function isKnownTo(observer: number, { node, kind, changes, sends }: Happening): boolean {
   if (node !== observer || kind === 'drop' || kind === 'wait') return false
-  return kind === 'deliver' || changes.length > 0 || sends().length > 0
+  return kind === 'deliver' || changes.length > 0 || sends.length > 0
 }
 
 type Subject = 'member' | 'network' | 'relay' | null

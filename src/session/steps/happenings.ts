@@ -31,8 +31,8 @@ export interface Happening extends Omit<Act, 'kind' | 'sent'> {
   readonly failedProbe?: Probe
   /** The messages that it sent because a timeout ran out, as opposed to those of every round. */
   readonly retries: readonly Retry[]
-  /** Returns all the messages that it sent, without the copies that the network made. */
-  sends(): readonly InFlightMessage[]
+  /** All the messages that it sent, without the copies that the network made. */
+  readonly sends: readonly InFlightMessage[]
 }
 
 interface Retry {
@@ -155,7 +155,7 @@ function readHappenings(source: StepSource, round: number): RoundHappenings {
       part,
       failedProbe,
       retries,
-      sends: () => act.sent.flatMap((own) => (own === originalSeq(own) && flightOf(node, own)) || []),
+      sends: act.sent.flatMap((own) => (own === originalSeq(own) && flightOf(node, own)) || []),
     }
   })
   return { happenings, probes: probes.all }

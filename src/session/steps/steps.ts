@@ -63,7 +63,7 @@ function scriptWakeAt(source: StepSource, round: number, position: number): Step
   if (!source.schedule.scenario.code || !source.trace.holds(round)) return null
   const wake = actsOf(source.trace, round).find(({ kind, after }) => kind === 'wake' && after === position)
   return wake
-    ? { before: wake.before, after: wake.after, happenings: [{ ...wake, retries: [], sends: () => [] }] }
+    ? { before: wake.before, after: wake.after, happenings: [{ ...wake, retries: [], sends: [] }] }
     : null
 }
 

@@ -14,7 +14,7 @@ import type { Viewport } from './layout/projection.ts'
 import { FULL_CARD, SHORT_CARD } from './tables/sentence-card.ts'
 import { fittingLines, type TableFormat, tableFormat } from './tables/table.ts'
 
-export const LINE_HEIGHT = 17
+const LINE_HEIGHT = 17
 export const NUMBER_SIZE = 13
 export const NUMBER_HEIGHT = LINE_HEIGHT - 2
 const COUNT_SIZE: Size = { width: 30, height: NUMBER_HEIGHT }

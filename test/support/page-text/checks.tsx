@@ -263,16 +263,15 @@ const falsePositives: TextCheck = {
     const members = (wanted) => facts.flatMap(([member, { finding }]) => (finding === wanted ? member : []))
     // Only a stopped member counts here. The witness does not know of cuts.
     const undetected = members('unnoticed').filter((member) => !isRunning(run.frame, member))
-    const wrong = members('wrong').filter((member) =>
-      facts.some(([one, { state }]) => one === member && state !== 'restarted'),
-    )
+    const wrong = members('wrong')
     return run.frame.up[0] === 1 ? [`wrong ${wrong}, undetected ${undetected}`] : []
   },
   should(witness, run) {
     if (witness.truth[0] === 'down') return []
+    if (!detectsFailures(run.protocol)) return ['wrong , undetected ']
     const held = (node: number): number => witness.beliefs[0]?.[node] as number
     const others = witness.nodes.slice(1)
-    const wrong = others.filter((node) => isWrongVerdict(witness, run, 0, node))
+    const wrong = others.filter((node) => held(node) > 1 && witness.truth[node] !== 'down')
     const undetected = others.filter((node) => held(node) === 1 && witness.truth[node] !== 'up')
     return [`wrong ${wrong}, undetected ${undetected}`]
   },

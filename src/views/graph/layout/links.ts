@@ -48,13 +48,9 @@ export function linkStateOf(cluster: Cluster, observer: number, member: number):
   return belief === REMOVED ? 'removed' : 'broken'
 }
 
-/**
- * Returns the link between two nodes. If `isMutual` is false, both ends show the entry that `a` holds for
- * `b`.
- */
-export function linkBetween(cluster: Cluster, a: number, b: number, isMutual = true): Link {
+function linkBetween(cluster: Cluster, a: number, b: number): Link {
   const there = linkStateOf(cluster, a, b)
-  const back = isMutual ? linkStateOf(cluster, b, a) : null
+  const back = linkStateOf(cluster, b, a)
   const [atA, atB] = [there ?? back, back ?? there]
   if (atA === null || atB === null) return { a, b, states: null }
   // One entry can be old by chance, so a link is overdue only if the entries at both ends are.
