@@ -31,17 +31,24 @@ export function isTruthHidden(run: Source): boolean {
   return run.viewState.get().hideTruth && observerOf(run) !== null
 }
 
+/** Only the graph can hide the truth. Other views are closed, or revealing it would bring them back in its place. */
+const HIDDEN = { hideTruth: true, view: 'graph', beside: null, compared: null }
+
 /** Views the cluster as a node, with the truth hidden. Null shows all nodes again. */
 export function viewAs(run: Commands, observer: number | null): void {
+  if (observer === null) {
+    run.viewState.set({ observer })
+    showTruth(run, true)
+    return
+  }
   // One node cannot know how far an update has spread.
-  if (observer !== null) run.viewState.dispatch({ type: 'follow', update: null })
+  run.viewState.dispatch({ type: 'follow', update: null })
   // Both change at once, so that the truth does not show in between.
-  run.viewState.set({ observer, hideTruth: true })
-  if (observer === null) showTruth(run, true)
+  run.viewState.set({ observer, ...HIDDEN })
 }
 
 export function showTruth(run: Commands, isShown: boolean): void {
-  run.viewState.set({ hideTruth: !isShown })
+  run.viewState.set(isShown ? { hideTruth: false } : HIDDEN)
   if (isShown && run.store.get().error?.code === 'truth-hidden') run.dismiss()
 }
 

@@ -23,6 +23,9 @@ test('two views open side by side by keyboard, show the same run, and are stored
 }) => {
   await openPage(page)
   await call(page, 'step', 5)
+  await call(page, 'select', 4)
+  await page.locator('body').press('e')
+  await page.getByRole('button', { name: 'Reveal the truth' }).click()
   await page.locator('body').press('b')
   const second = page.getByRole('tablist', { name: 'Second view' })
   await second.getByRole('tab', { selected: true }).focus()
@@ -38,9 +41,6 @@ test('two views open side by side by keyboard, show the same run, and are stored
   await expect(page.locator('.data-table tbody tr').nth(4)).toHaveAttribute('aria-selected', 'true')
   await (await legendEntry(page, 'Show: alive')).click()
   await page.keyboard.press('Escape')
-  await call(page, 'select', 4)
-  await page.keyboard.press('e')
-  await page.getByRole('button', { name: 'Reveal the truth' }).click()
 
   const elsewhere = await browser.newContext()
   const other = await elsewhere.newPage()

@@ -6,7 +6,7 @@ import { zh } from '../../../src/locales/zh.ts'
 import { capabilitiesOf } from '../../../src/model/capabilities.ts'
 import { readCluster } from '../../../src/model/read.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
-import { viewAs } from '../../../src/session/view-as.ts'
+import { showTruth, viewAs } from '../../../src/session/view-as.ts'
 import { tableOf } from '../../../src/sim/core/members/holding.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
@@ -137,6 +137,21 @@ describe('with the truth hidden', () => {
 })
 
 describe('with the truth revealed', () => {
+  test.each([
+    ['another view', { view: 'matrix' }],
+    ['two views', { beside: 'table' }],
+    ['a comparison', { view: 'compare', compared: 'matrix' }],
+  ])('the graph stays, though the user came from %s', async (_, before) => {
+    const run = await viewedAt(100, [KILL])
+    for (const hide of [() => viewAs(run, 2), () => showTruth(run, false)]) {
+      showTruth(run, true)
+      run.viewState.set(before)
+      hide()
+      showTruth(run, true)
+      expect(supportedViews(run)).toMatchObject({ view: 'graph', beside: null })
+    }
+  })
+
   test.each([
     ['nothing', 100, [], 'In truth, all the others are running.'],
     ['one cut link', 200, [{ at: 80, kind: 'cut', from: 2, to: 4 }], 'In truth, all the others are running.'],
