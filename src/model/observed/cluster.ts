@@ -191,16 +191,16 @@ function knowledgeOf(run: Run, observer: number, tick: number, t: Messages): Kno
   const frame = ownFrame(trace, presenterFor(protocol).frameOf(run), observer, tick)
   const lists = { ...readMemberLists({ ...run, frame }, t, frame), checkVerdict: NO_VERDICTS }
   const { params, code } = schedule.scenario
+  const toldBy = (member: number): number | null =>
+    isFailed(lists.belief(observer, member)) ? informantOf(run, observer, member) : null
   return {
     protocol,
     observer,
     others: idsUpTo(frame.nodes).filter((node) => node !== observer),
     lists,
     clockMs: schedule.clockOf(observer).at(tick),
-    goodbyeOf: (member) =>
-      mayHaveSaidGoodbye({ run, frame }, member) && isFailed(lists.belief(observer, member))
-        ? informantOf(run, observer, member)
-        : null,
+    informantOf: toldBy,
+    goodbyeOf: (member) => (mayHaveSaidGoodbye({ run, frame }, member) ? toldBy(member) : null),
     // A script may judge by any rule.
     timeoutMs: protocol.bySilence && !code ? Number(params.tFailMs) : null,
     t,

@@ -29,6 +29,8 @@ export interface Knowledge {
   readonly others: readonly number[]
   readonly lists: MemberLists
   readonly clockMs: number
+  /** If a message made the observer presume a member dead, returns its sender. */
+  informantOf(member: number): number | null
   /** If a message has told the observer that a member has left, returns its sender. */
   goodbyeOf(member: number): number | null
   /** The timeout against which a stamp's age is measured, if the protocol has that rule. */
@@ -55,7 +57,7 @@ export function describeEntry(knowledge: Knowledge, member: number): string {
 }
 
 function evidenceOf(
-  { protocol, observer, lists, goodbyeOf, timeoutMs, t }: Knowledge,
+  { protocol, observer, lists, informantOf, goodbyeOf, timeoutMs, t }: Knowledge,
   member: number,
 ): string | undefined {
   const { evidence } = t.observer
@@ -63,6 +65,9 @@ function evidenceOf(
   const informant = goodbyeOf(member)
   if (informant !== null) return informant === member ? evidence.goodbye(member) : evidence.toldBy(informant)
   if (row.belief === REMOVED) return evidence.removed
+  // Heartbeats are judged by a timer. A verdict that came in a message is that of a monitor or a neighbour.
+  const watcher = protocol.stamp === 'heartbeat' ? informantOf(member) : null
+  if (watcher !== null) return evidence.toldBy(watcher)
   const ageMs = lists.ageMs?.(observer, member) ?? null
   if (ageMs !== null && ageMs < 0) return evidence.future(t.format.exactSeconds(-ageMs))
   if (ageMs !== null) {

@@ -98,6 +98,17 @@ describe('with the truth hidden', () => {
     expect(readCluster(untold, en).viewpoint.hint()).toContain('cannot tell')
   })
 
+  test.each([
+    ['central', 3, 'n2 presumes n3 dead: n0 told it so.'],
+    ['all-to-all', 3, expect.stringMatching(/^n2 presumes n3 dead: it has had no newer heartbeat/)],
+    ['ring', 3, 'n2 presumes n3 dead: n4 told it so.'],
+    ['ring', 1, 'n2 presumes n1 dead: no heartbeat reached a neighbour in time.'],
+  ])('under %s, the verdict on n%i is put down to whoever watches it', async (protocol, node, text) => {
+    const run = await viewedAt(200, [{ ...KILL, node }], { protocol, nodes: 5 })
+    expect(captionOf(run)).toEqual(text)
+    expect(readCluster(run, en).viewpoint.hint()).toContain('cannot tell')
+  })
+
   test('Undo returns to it from another size', async () => {
     const run = await viewedAt(170, [KILL])
     await run.resize(12)
