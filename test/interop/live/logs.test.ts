@@ -83,6 +83,6 @@ describe.each([
     const read = await readAll(recorded.healthy)
     if (read.ok) expect(diagnose(buildIncident(read.value).incident).findings).toEqual([])
     // Redis logs nothing about its members until one fails.
-    else expect(read.error).toEqual({ code: 'no-events', system: 'redis' })
+    else expect(read.error).toEqual({ code: 'no-events', system: 'redis', skipped: [] })
   })
 })
