@@ -22,10 +22,7 @@ test('the controls of a node hand the focus on', async ({ page }) => {
   await node(page).press('f')
   await expectHandedOn(page, page.locator('.stop-following'))
   await node(page).press('e')
-  await expectHandedOn(
-    page,
-    page.locator('.stage-head').getByRole('button', { name: 'Show the actual state' }),
-  )
+  await expectHandedOn(page, button(page, 'Show all nodes'))
   const panel = page.locator('.node-panel')
   await expectHandedOn(page, panel.getByRole('button', { name: /^Kill/ }))
   await expect.soft(panel.getByRole('button', { name: /^Restart/ })).toBeFocused({ timeout: 2000 })

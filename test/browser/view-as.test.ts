@@ -124,6 +124,7 @@ test('a class guesses at a secret fault', async ({ page }) => {
 test('an animation and a step’s picture say what the page says', async ({ page }) => {
   const scenario = { nodes: 5, params: PARAMS, actions: [{ at: 80, ...FAULTS[1] }] }
   await openPage(page, linkTo({ scenario, tick: 170, hideTruth: true }))
+  await expect(caption(page)).toHaveText(/^n2 presumes n4 dead/)
   const text = await caption(page).textContent()
   await page.evaluate(() => {
     const { fillText } = CanvasRenderingContext2D.prototype

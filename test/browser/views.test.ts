@@ -25,7 +25,7 @@ test('two views open side by side by keyboard, show the same run, and are stored
   await call(page, 'step', 5)
   await call(page, 'select', 4)
   await page.locator('body').press('e')
-  await page.getByRole('button', { name: 'Reveal the truth' }).click()
+  await page.getByRole('button', { name: 'Reveal the truth' }).press('Enter')
   await page.locator('body').press('b')
   const second = page.getByRole('tablist', { name: 'Second view' })
   await second.getByRole('tab', { selected: true }).focus()
