@@ -23,8 +23,12 @@ test('two views open side by side by keyboard, show the same run, and are stored
 }) => {
   await openPage(page)
   await call(page, 'step', 5)
+  await (await legendEntry(page, 'Show: alive')).click()
+  await page.keyboard.press('Escape')
   await call(page, 'select', 4)
   await page.locator('body').press('e')
+  // Tab hands the keys back to the focused element after the click.
+  await page.keyboard.press('Tab')
   await page.getByRole('button', { name: 'Reveal the truth' }).press('Enter')
   await page.locator('body').press('b')
   const second = page.getByRole('tablist', { name: 'Second view' })
@@ -39,8 +43,6 @@ test('two views open side by side by keyboard, show the same run, and are stored
   await expect(panel(page, 'table')).toBeInViewport({ ratio: 1 })
   await page.locator('.graph-node').nth(4).click()
   await expect(page.locator('.data-table tbody tr').nth(4)).toHaveAttribute('aria-selected', 'true')
-  await (await legendEntry(page, 'Show: alive')).click()
-  await page.keyboard.press('Escape')
 
   const elsewhere = await browser.newContext()
   const other = await elsewhere.newPage()
