@@ -1,4 +1,5 @@
 // Takes one picture of the list.
+import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
 import { shrinkPng } from './shrink-png.mjs'
 
 /** @import { BrowserContextOptions, Page } from '@playwright/test' */
@@ -13,7 +14,7 @@ const MAX_ATTEMPTS = 30
  * @param {object} run
  */
 export function linkTo(run) {
-  const json = JSON.stringify({ hide: ['header', 'tools', 'panel'], ...run })
+  const json = JSON.stringify({ rules: RULES_EDITION, hide: ['header', 'tools', 'panel'], ...run })
   return `#run=${Buffer.from(json).toString('base64url')}`
 }
 
