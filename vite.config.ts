@@ -61,7 +61,7 @@ export default defineConfig({
     // An asset folded into the page as data: would be a script or style that the policy refuses.
     assetsInlineLimit: 0,
     // In minified kB. test/browser/first-screen.test.ts holds the first screen to its gzipped budget.
-    chunkSizeWarningLimit: 1100,
+    chunkSizeWarningLimit: 1050,
     rolldownOptions: {
       // `CHUNKS` decides where a module goes, so a component may be lazy in one chunk and imported in another.
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
