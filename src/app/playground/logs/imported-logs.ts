@@ -101,7 +101,7 @@ export async function showImport(page: Page, source: LogSource, built: Incident)
   const incident = await withoutDoubts(page, source, built)
   if (incident === null) return source.reader.dispose()
   await showIncident(page, incident)
-  // Logs are neither stored nor in the address, so leaving the page drops them, even while they are closed.
+  // An incident is neither stored nor in the address, so leaving the page drops it, even while it is closed.
   const warn = (event: Event): void => {
     const isInFile = source.saved !== undefined && source.corrections.offsetsMs === undefined
     if (!isInFile) event.preventDefault()
