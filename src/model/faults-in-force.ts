@@ -56,7 +56,9 @@ function stoppedNodes(
 
 /** Ends one fault by setting its duration. The actions of its tick are rewritten with it, to keep their order. */
 async function endNow(run: Run, commands: FaultCommands, action: Action): Promise<void> {
-  const ended = { ...action, forTicks: Math.ceil(run.frame.tick) - action.at }
+  const endTick = run.instantTick ?? Math.ceil(run.frame.tick)
+  // A duration of 0 would mean for ever.
+  const ended = { ...action, forTicks: Math.max(1, endTick - action.at) }
   const together = run.store.get().scenario.actions.filter(({ at }) => at === action.at)
   const done = await commands.revise(together.map((old) => ({ old, next: old === action ? ended : old })))
   if (!done.ok) return

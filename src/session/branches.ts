@@ -73,6 +73,8 @@ export interface UndoStep {
   readonly branch: number
   readonly scenario: Scenario
   readonly cursorTick: number
+  /** The tick that further faults would have shared; see `Wanted`. */
+  readonly instantTick: number | null
   /** The comparison at the time; see `ViewState`. */
   readonly twin: object | null
   /** What opening another run cleared from the view state, and returning restores. */
@@ -102,6 +104,8 @@ interface Raced {
 export interface ScheduleChange {
   readonly kind: ChangeKind
   readonly action: Action
+  /** All the actions that it put in the schedule, unless a program made the change. */
+  readonly ownActions?: readonly Action[]
 }
 
 /** Older steps are dropped; their branches stay. */

@@ -6,7 +6,7 @@
 import { type FaultSchedule, scheduleOf } from '../sim/core/actions/schedule.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import type { InputError, Result } from '../sim/core/result.ts'
-import type { Action, Registry, Scenario } from '../sim/core/scenario.ts'
+import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { scenarioDeclaration, withUndeclaredKinds } from '../sim/core/user-code/custom-protocol.ts'
 import type { Frame } from '../sim/trace/frame.ts'
 import type { Incident } from '../sim/trace/incident.ts'
@@ -141,6 +141,8 @@ interface Recorded {
   readonly isOpening: boolean
   /** The position that the commands have asked for. The cursor may not be there yet. */
   readonly wantedTick: number
+  /** The tick of the faults that the paused run has just advanced to show; null once it has moved on. */
+  readonly instantTick: number | null
   /** The drawn position, which may be fractional. */
   readonly shownTick: number
   /** The digest of the trace from the start to the cursor; null without a full trace. */
@@ -252,8 +254,8 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
       update: followsFocus ? followedIn(run) : null,
     }
   }
-  const positionAfter = ({ at }: Action): number =>
-    run.samples ? wanted.tick : positionAfterAction(run, at, shown().topic)
+  const positionAfter = (tick: number): number =>
+    run.samples ? wanted.tick : positionAfterAction(run, tick, shown().topic)
   const player: Player = createPlayer(parts, shown, () => {
     const { scenario, crashes } = store.get()
     if (runsOriginalRule(scenario))
@@ -331,6 +333,9 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     },
     get wantedTick() {
       return wanted.tick
+    },
+    get instantTick() {
+      return wanted.instantTick
     },
     get shownTick() {
       return cursor.shownTick

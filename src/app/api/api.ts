@@ -129,7 +129,7 @@ export function createApi({ run: handle, language, opening }: Page): Playground 
     get edit(): Playground['edit'] {
       const { actions } = run.store.get().scenario
       return (index, action) =>
-        withAction(action, (next) => run.revise([{ old: actions[index] ?? NO_ACTION, next }]))
+        withAction(action, (next) => run.revise([{ old: actions[index] ?? NO_ACTION, next }], 'program'))
     },
     undo: async () => run.inWorkers(run.undo('program')),
     redo: async () => run.inWorkers(run.redo('program')),

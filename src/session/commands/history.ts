@@ -55,6 +55,7 @@ export function createRunHistory(parts: CommandContext): History {
     const back = wanted.undoStep(step.cleared !== undefined)
     const caughtUp = wanted.set({
       ...change,
+      instantTick: step.instantTick,
       twin: comparisonAt(step),
       [from]: popUndoStep(before[from], step.branch, change.branch ?? step.branch),
       [to]: pushUndoStep(before[to], { ...kind, ...back, change: step.change }),

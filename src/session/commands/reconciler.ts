@@ -41,6 +41,8 @@ export interface Change extends Partial<Pick<RunState, 'branch' | 'branches' | '
   /** `open` drops the picture and the selection at once, and `rerun` keeps them. The default is to fork. */
   readonly transition?: 'open' | 'rerun' | undefined
   readonly lastMove?: PlayerState['lastMove']
+  /** Set if `tick` is just past the faults of this tick. Any other move ends that instant. */
+  readonly instantTick?: number | null
   /** Picks a position within the last tick to rest at, once that is recorded. Commands still count from `tick`. */
   refine?(): number
 }
@@ -51,6 +53,8 @@ export interface Wanted {
   readonly tick: number
   /** The tick for an action without a time. */
   readonly nowTick: number
+  /** The tick of the faults that the paused run has just advanced to show; null once it has moved on. */
+  readonly instantTick: number | null
   readonly seenTick: number
   /** The branches, with the current one brought up to date. */
   readonly branches: readonly Branch[]
@@ -92,6 +96,7 @@ export function createReconciler(
   const rollback = createRollback(snapshot, (change) => void wanted.set(change))
   const passes = createPasses(store, recorder, rollback)
   const { enqueue, caughtUp } = passes
+  let instantTick: number | null = null
   /** A comparison is stored as changes to its own run, which another run may not accept. */
   const breaksComparison = (scenario: Scenario): boolean => {
     const comparison = readComparison(viewState.get().twin, scenario, registry)
@@ -107,6 +112,10 @@ export function createReconciler(
     },
     get nowTick() {
       return wanted.tick === cursor.store.get().cursorTick ? cursor.nowTick : Math.ceil(wanted.tick)
+    },
+    get instantTick() {
+      const hasMoved = cursor.store.get().playing || !passes.isInPlace() || cursor.seenTick > wanted.tick
+      return hasMoved ? null : instantTick
     },
     get seenTick() {
       const isAhead = wanted.isPending || wanted.tick !== cursor.store.get().cursorTick
@@ -127,6 +136,7 @@ export function createReconciler(
         branch: store.get().branch,
         scenario,
         cursorTick: tick,
+        instantTick: wanted.instantTick,
         twin,
         change: null,
         topic: topicStateOf(viewState.get()),
@@ -139,6 +149,7 @@ export function createReconciler(
         scenario = wanted.scenario,
         tick,
         seenTick,
+        instantTick: nextInstant = null,
         twin,
         transition,
         lastMove,
@@ -149,6 +160,7 @@ export function createReconciler(
       const fromTick = wanted.tick
       const kept = rescale(fromTick, wanted.scenario, scenario)
       const target = tick === undefined ? kept : recorder.restingTick(scenario, tick)
+      instantTick = tick === undefined && target === fromTick ? wanted.instantTick : nextInstant
       cursor.seenTick = seenTick ?? wanted.seenTick
       passes.start(target, change)
       // A stamp means nothing in another protocol.
@@ -200,10 +212,14 @@ function createPasses(store: Store<RunState>, recorder: Recorder, rollback: Roll
   /** The position that came with the wanted scenario; null once the cursor has arrived in that scenario. */
   let openingTick: number | null = null
   let refinedTick: number | null = null
+  /** Where the last pass has left the cursor. */
+  let arrivalTick: number | null = null
   let isRerun = false
   const onCaughtUp: ((outcome: Promise<void>) => void)[] = []
 
   const isPending = (): boolean => destination !== null
+  /** Playback and searches move the cursor without a pass. */
+  const isInPlace = (): boolean => isPending() || cursor.store.get().cursorTick === arrivalTick
   const wantedTick = (): number => {
     const { cursorTick, lastTick } = cursor.store.get()
     if (destination !== null) return Math.min(destination, lastTick)
@@ -228,8 +244,9 @@ function createPasses(store: Store<RunState>, recorder: Recorder, rollback: Roll
     const arrive = (reached: number): void => {
       if (!signal.aborted) {
         refinedTick = reached === tick && change.refine ? change.refine() : null
+        arrivalTick = refinedTick ?? reached
         setDestination(null)
-        cursor.arrive(refinedTick ?? reached, change.lastMove)
+        cursor.arrive(arrivalTick, change.lastMove)
       } else if (reached === tick && recording === cursor.recording && isOnTheWay(tick)) {
         // Steps may come faster than their rounds, and the picture should still move.
         if (tick >= (openingTick ?? 0)) openingTick = null
@@ -273,7 +290,7 @@ function createPasses(store: Store<RunState>, recorder: Recorder, rollback: Roll
     const shownTick = rescale(cursor.store.get().cursorTick, scenario, wantedScenario)
     start(openingTick ?? shownTick, {})
   }
-  return { enqueue, isPending, wantedTick, start, stop, caughtUp }
+  return { enqueue, isPending, isInPlace, wantedTick, start, stop, caughtUp }
 }
 
 type Rollback = ReturnType<typeof createRollback>

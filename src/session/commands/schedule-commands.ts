@@ -11,6 +11,7 @@ import type { Actor } from '../topic/topic-reducer.ts'
 import { actionTarget } from './action-target.ts'
 import { type ActionEdit, type Edited, repeatedAction, withEdits } from './edit-actions.ts'
 import type { Change, CommandContext } from './reconciler.ts'
+import { atSameInstant } from './same-instant.ts'
 
 type EditsOf = (scenario: Scenario, nowTick: number) => readonly ActionEdit[]
 
@@ -19,7 +20,7 @@ export interface ScheduleCommands {
   act(raw: unknown, by?: Actor): Promise<Result<Action>>
   /**
    * Injects a fault now, unless it merely repeats the last one. A paused run advances as little as it can, so that
-   * the effect is visible.
+   * the effect is visible. Further faults happen at the same instant, until the run moves on.
    */
   inject(raw: unknown): Promise<Result<Action>>
   /**
@@ -28,7 +29,7 @@ export interface ScheduleCommands {
    */
   edit(index: number, raw: unknown | null): Promise<Result<Scenario>>
   /** Applies several edits as one step. */
-  revise(edits: readonly ActionEdit[]): Promise<Result<Scenario>>
+  revise(edits: readonly ActionEdit[], by?: Actor): Promise<Result<Scenario>>
   /**
    * Like `revise`, for edits that depend on the scenario and the tick after all earlier commands. Consecutive calls
    * with the same `gesture` are one undo step, as long as the cursor has not moved.
@@ -36,6 +37,8 @@ export interface ScheduleCommands {
   reviseBy(editsOf: EditsOf, gesture?: GestureKey): Promise<Result<Scenario>>
   /** Like `inject` and `revise`, but the other run of a comparison stays as it is. */
   readonly alone: FaultCommands
+  /** Advances a paused run just past a tick's faults, as `inject` does. */
+  showInstant(tick: number): Promise<void>
   /** Sets the comparison run, or removes it with null. */
   compare(comparison: object | null): Promise<void>
 }
@@ -52,10 +55,10 @@ interface EditOptions {
 /** Stands in for an index that matches no action. */
 export const NO_ACTION: Action = { at: -1, kind: '' }
 
-/** `positionAfter` returns the first position of the recording that shows an action's effect. */
+/** `positionAfter` returns the first position of the recording that shows the effect of a tick's actions. */
 export function createScheduleCommands(
   parts: CommandContext,
-  positionAfter: (action: Action) => number,
+  positionAfter: (tick: number) => number,
 ): ScheduleCommands {
   const { registry, store, viewState, cursor, commands, wanted, reportError } = parts
 
@@ -97,16 +100,21 @@ export function createScheduleCommands(
 
     const comparison = readComparison(viewState.get().twin, before, registry)
     const advances = isInjected && !cursor.store.get().playing && wanted.tick <= action.at
+    const { instantTick } = wanted
+    // Of the present instant nothing has been shown but its faults, so there is no old future to keep.
+    const joinsInstant =
+      instantTick !== null && firstDifference(before, after, registry.faults) === instantTick
+    const shownTick = advances ? action.at : joinsInstant ? instantTick : null
     const isDue = isInjected || action.at <= wanted.nowTick
     void commit(
       {
-        ...toSchedule(parts, after, change),
+        ...(joinsInstant ? { scenario: after } : toSchedule(parts, after, change)),
         ...(comparison && {
           twin: afterRevision(comparison, { before, after, edits, added, isAlone }, registry),
         }),
-        ...(advances && { tick: action.at + 1, refine: () => positionAfter(action) }),
+        ...(shownTick !== null && { ...toInstant(shownTick), refine: () => positionAfter(shownTick) }),
       },
-      change,
+      by === 'person' ? { ...change, ownActions: added } : change,
       gesture,
     )
     // A slider's gesture changes a setting, whose effect on the present topic is the point.
@@ -122,11 +130,19 @@ export function createScheduleCommands(
   const perform = (edits: readonly ActionEdit[], options: EditOptions): Promise<Result<Edited>> =>
     wanted.confirm(apply(edits.map(toWanted), options))
   const add = async (raw: unknown, options: EditOptions): Promise<Result<Action>> => {
-    const done = await commands.run(() => perform([{ old: null, next: raw }], options))
+    const done = await commands.run(() => {
+      const instantTick = options.isInjected ? wanted.instantTick : null
+      return perform(
+        [{ old: null, next: atSameInstant(raw, instantTick, wanted.scenario, registry) }],
+        options,
+      )
+    })
     return done.ok ? ok(done.value.added[0] as Action) : done
   }
   const revise = async (editsOf: EditsOf, options: EditOptions): Promise<Result<Scenario>> => {
-    const done = await commands.run(() => perform(editsOf(wanted.scenario, wanted.nowTick), options))
+    const done = await commands.run(() =>
+      perform(editsOf(wanted.scenario, wanted.instantTick ?? wanted.nowTick), options),
+    )
     return done.ok ? ok(done.value.scenario) : done
   }
 
@@ -138,12 +154,13 @@ export function createScheduleCommands(
       const old = store.get().scenario.actions[index] ?? NO_ACTION
       return revise(() => [{ old, next: raw }], {})
     },
-    revise: (edits) => revise(() => edits, {}),
+    revise: (edits, by) => revise(() => edits, { by }),
     reviseBy: (editsOf, gesture) => revise(editsOf, { gesture }),
     alone: {
       inject: (raw) => add(raw, { isInjected: true, isAlone: true }),
       revise: (edits) => revise(() => edits, { isAlone: true }),
     },
+    showInstant: (tick) => commands.run(() => wanted.set(toInstant(tick))),
     compare: (twin) =>
       commands.run(async () => {
         if (store.get().replay) reportError(err('incident-open'))
@@ -171,6 +188,11 @@ export function toSchedule(
     branch: branch.id,
     seenTick: Math.max(tick, cursorTick),
   }
+}
+
+/** Returns the move to just past a tick's faults. */
+function toInstant(tick: number): Change {
+  return { tick: tick + 1, instantTick: tick }
 }
 
 /** Describes a list of edits by its first; null if it is empty. */

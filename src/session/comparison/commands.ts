@@ -4,6 +4,7 @@ import { ok, type Result } from '../../sim/core/result.ts'
 import { type Action, readAction, type Scenario } from '../../sim/core/scenario.ts'
 import { actionTarget } from '../commands/action-target.ts'
 import { type ActionEdit, repeatedAction, withEdits } from '../commands/edit-actions.ts'
+import { atSameInstant } from '../commands/same-instant.ts'
 import { NO_ACTION, type ScheduleCommands } from '../commands/schedule-commands.ts'
 import type { Run } from '../session.ts'
 import {
@@ -24,6 +25,8 @@ export function withComparisonCommands(first: Run, second: Run): Run {
   const comparisonNow = (): Comparison | null =>
     readComparison(first.viewState.get().twin, first.store.get().scenario, first.registry)
   const nowTick = (): number => Math.ceil(second.player.store.get().cursorTick)
+  const instantTick = (): number | null =>
+    first.instantTick === null ? null : Math.round(first.instantTick / scaleNow())
 
   /** Returns the equivalent edit of the main run, or null if there is none. */
   const toMainEdit = ({ old, next }: ActionEdit): ActionEdit | null => {
@@ -66,11 +69,12 @@ export function withComparisonCommands(first: Run, second: Run): Run {
     const done = await revise(edits, isAlone)
     return done.ok ? ok(second.store.get().scenario) : done
   }
-  const inject = async (raw: unknown, isAlone = false): Promise<Result<Action>> => {
+  const inject = async (fault: unknown, isAlone = false): Promise<Result<Action>> => {
     // The comparison run follows its settings only on the next frame, so ask what it is about to be.
     const { registry, store } = first
     const comparison = comparisonNow()
     const next = comparison && comparisonScenario(store.get().wantedScenario, comparison, registry)
+    const raw = next?.ok ? atSameInstant(fault, instantTick(), next.value, registry) : fault
     if (next?.ok) {
       const read = readAction(raw, { faults: registry.faults, nodes: next.value.nodes, now: nowTick() })
       const repeated = read.ok && repeatedAction(next.value, read.value)
@@ -81,7 +85,7 @@ export function withComparisonCommands(first: Run, second: Run): Run {
       second.viewState.dispatch({ type: 'act', target: actionTarget(second, result.value), by: 'person' })
     const { playing, cursorTick } = first.player.store.get()
     const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
-    if (result.ok && !playing && cursorTick <= atTick) await first.player.seek(atTick + 1)
+    if (result.ok && !playing && cursorTick <= atTick) await first.showInstant(atTick)
     return result
   }
   const commands: ScheduleCommands = {
@@ -92,8 +96,9 @@ export function withComparisonCommands(first: Run, second: Run): Run {
       return revised([{ old, next: raw }])
     },
     revise: (edits) => revised(edits),
-    reviseBy: (editsOf) => revised(editsOf(second.store.get().scenario, nowTick())),
+    reviseBy: (editsOf) => revised(editsOf(second.store.get().scenario, instantTick() ?? nowTick())),
     alone: { inject: (raw) => inject(raw, true), revise: (edits) => revised(edits, true) },
+    showInstant: (tick) => first.showInstant(Math.ceil(tick * scaleNow())),
     compare: first.compare,
   }
   // The main run owns the only history and the only cursor.
@@ -110,6 +115,9 @@ export function withComparisonCommands(first: Run, second: Run): Run {
     undo,
     redo,
     player,
+    get instantTick() {
+      return instantTick()
+    },
     // The original getter would lead past these commands.
     get simulation() {
       return wrapped

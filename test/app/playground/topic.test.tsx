@@ -289,7 +289,7 @@ async function presentTwoKills(): Promise<Run> {
 
 test('the chart’s bold observer is a node that is up', async () => {
   const run = await presentTwoKills()
-  expect((await pageOf(run)).panel).toContain('timestamp at n4')
+  expect((await pageOf(run)).panel).toContain('timestamp at n2')
   await run.player.step(6)
   const boldOf = async () => Number(/timestamp at n(\d)/.exec((await pageOf(run)).panel)[1])
   await run.inject({ kind: 'kill', node: await boldOf() })

@@ -307,3 +307,27 @@ test('both runs are about the member that is wrongly accused in the first', asyn
   expect(members.size).toBeGreaterThan(1)
   second.end()
 })
+
+test.each([true, false])(
+  'two faults in a comparison run’s view share an instant (in both runs: %s)',
+  async (both) => {
+    const run = openLocalRun(scenarioOf({ nodes: 5 }))
+    await run.compare({
+      ...comparisonOf({ ...NO_DIFFERENCE, changes: [{ name: 'ticksPerRound', value: 20 }] }),
+      both,
+    })
+    const second = openBeside(run, otherScenario(run))
+    const wrapped = withComparisonCommands(run, second.run)
+    await drawAt(run, 50)
+    for (const node of [2, 3]) {
+      await catchUp(run, second)
+      await wrapped.inject({ kind: 'kill', node })
+      await second.switchScenario(otherScenario(run))
+      run.player.draw(0, false)
+    }
+    expect(otherScenario(run).actions.map(({ at }) => at)).toEqual([100, 100])
+    expect(run.store.get().scenario.actions.map(({ at }) => at)).toEqual(both ? [50, 50] : [])
+    expect(run.store.get().branches).toHaveLength(1)
+    second.end()
+  },
+)

@@ -196,3 +196,13 @@ test('removing the join that made a cluster large returns to a full trace, and u
   await run.undo()
   expect(stateOf(run)).toMatchObject({ kind: 'samples', scenario: { nodes: 5 } })
 })
+
+test('two kills without a step between them share an instant in a large cluster too', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5 }), OPTIONS)
+  await run.load({ nodes: 300 })
+  await run.player.step(2)
+  for (const node of [7, 8]) await run.inject({ kind: 'kill', node })
+  expect(run.store.get().scenario.actions.map(({ at }) => at)).toEqual([20, 20])
+  expect(run.player.store.get().cursorTick).toBe(30)
+  expect([...run.frameAtCursor().up.subarray(6, 10)]).toEqual([1, 0, 0, 1])
+})
