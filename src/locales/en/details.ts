@@ -7,6 +7,8 @@ export const enNode = ({ number, plural }: Format) => ({
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
     details: 'Details',
+    /** Short for “seed node”, below the node’s name. */
+    seed: 'seed',
     seeds: (names: string): string => `Seed nodes, whose addresses it started with: ${names}.`,
     worker: {
       own: (name: string): string => `While it is up, it runs in a Web Worker of its own, named “${name}”.`,

@@ -30,7 +30,7 @@ import { numberedHops } from '../why/sentences.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { tracedNews } from './news.ts'
-import { retriedSeeds } from './seed-retries.ts'
+import { neededSeeds, retriedSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
 import { topicSidesOf } from './topic-sides.ts'
@@ -83,6 +83,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   // After a partition heals, only calls to seeds can reconnect sides that have removed each other, so badge those
   // seeds.
   const reconnectingSeeds = topicSides && parts.network.sides === null ? retriedSeeds(run) : []
+  const markedSeeds = new Set([...reconnectingSeeds, ...neededSeeds(run, t)])
   const seedBadge = { icon: 'seed', text: t.picture.seedNode } as const
   const { caller } = run.player.store.get()
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
@@ -125,7 +126,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     relays: relays(run, focus),
     isOriginal,
     retriesSeeds: () => retriedSeeds(run).length > 0,
-    badges: (node) => [...parts.badges(node), ...(reconnectingSeeds.includes(node) ? [seedBadge] : [])],
+    badges: (node) => [...parts.badges(node), ...(markedSeeds.has(node) ? [seedBadge] : [])],
     describe(node) {
       const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)
       if (node === focus || !parts.observes(node)) return own

@@ -1,7 +1,8 @@
-/** Finds calls to members that the caller believes failed. Without an explanation, such calls look like a bug. */
+/** Finds the seed nodes, and the calls that retry them. Without an explanation, a call to a failed member looks like a bug. */
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
-import { REMOVED } from '../../sim/core/members/belief.ts'
+import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { createFrameReader, createRoundIndex, perTrace } from '../../sim/trace/derived.ts'
@@ -72,4 +73,37 @@ export function retriedSeeds(run: Run): number[] {
       (seed) => frame.beliefs[node * frame.nodes + seed] === REMOVED,
     )
   return [...frame.up.keys()].filter((node) => isRunning(frame, node)).flatMap(removedBy)
+}
+
+/** Whether the nodes start out knowing only their seeds. Otherwise they know their neighbours, or all addresses. */
+export function usesSeeds(run: Run, t: Messages): boolean {
+  const { frame, protocol } = run
+  const { shape, meaning } = presenterFor(protocol).topology({ run, frame, t })
+  return detectsFailures(protocol) && shape === 'mesh' && !meaning
+}
+
+/** Whether the node is one of those whose address all the others start with. */
+export function isSeedNode(run: Run, node: number, t: Messages): boolean {
+  const { scenario, absent } = run.schedule
+  const founders = [...run.frame.up.keys()].filter((member) => !absent.has(member))
+  return founders.slice(0, scenario.params.seeds).includes(node) && usesSeeds(run, t)
+}
+
+/** Returns the seeds of the nodes that have nobody else to call: those that are joining, or have nobody left. */
+export function neededSeeds(run: Run, t: Messages): number[] {
+  const { frame } = run
+  const isAlone = (node: number): boolean => {
+    const beliefs = frame.beliefs.subarray(node * frame.nodes, (node + 1) * frame.nodes)
+    if (beliefs.some((belief, member) => member !== node && (belief === LIVE || belief === SUSPECT)))
+      return false
+    // In the first round of a run everyone is joining, and the links show the seeds.
+    return (
+      (frame.sinceTick[node] as number) > 0 ||
+      beliefs.some((belief, member) => member !== node && belief !== UNKNOWN)
+    )
+  }
+  const alone = [...frame.up.keys()].filter((node) => isRunning(frame, node) && isAlone(node))
+  return alone.length > 0 && usesSeeds(run, t)
+    ? alone.flatMap((node) => startingSeeds(run, node, frame.tick))
+    : []
 }

@@ -8,7 +8,7 @@ import { presenterFor } from '../../../model/presenters/registry.ts'
 import { stampName } from '../../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../../model/read-lists.ts'
 import { describeNodeState } from '../../../model/simulated/actual-state.ts'
-import { startingSeeds } from '../../../model/traced/seed-retries.ts'
+import { isSeedNode, startingSeeds, usesSeeds } from '../../../model/traced/seed-retries.ts'
 import { type NodeProps, useLive, useViewState } from '../../../model/use-run.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
@@ -17,7 +17,6 @@ import { targetNode } from '../../../session/topic/topic.ts'
 import { viewAs } from '../../../session/view-as.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import type { Truth } from '../../../sim/core/members/truth.ts'
-import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { shardName, shardOf, workersFor } from '../../../sim/core/shards.ts'
 import { ignoreSecondClick } from '../../../ui/controls/double-click.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -58,6 +57,7 @@ export function NodeControls({ run: handle, node }: SelectedProps) {
       <div className="panel-head">
         <h2 translate="no">{nodeName(node)}</h2>
         <p className={up ? 'truth' : 'truth down'} data-hold>
+          {isSeedNode(run, node, t) && `${t.picture.seedNode} · `}
           {describeNodeState(run, node, t)}
         </p>
         <RoundButton
@@ -96,11 +96,15 @@ export function NodeData({ run: handle, node }: SelectedProps) {
 /** A presentation's buttons, which act on the selected node, or else on the focus member. */
 export function PresenterActions({ run: handle }: RunProps) {
   const run = useLive(handle)
+  const t = useMessages()
   const node = targetNode(run)
   const { hasTrace, hasMemberLists, hasStamps } = capabilitiesOf(run)
   return (
     <div className="presenter-actions">
-      <h2 translate="no">{nodeName(node)}</h2>
+      <hgroup>
+        <h2 translate="no">{nodeName(node)}</h2>
+        {isSeedNode(run, node, t) && <p title={t.picture.seedNode}>{t.node.seed}</p>}
+      </hgroup>
       <NodeActions run={run} node={node}>
         {hasStamps && <FollowNext run={run} node={node} isBrief />}
         {hasMemberLists && hasTrace && <ObserverButton run={run} node={node} />}
@@ -230,11 +234,7 @@ function ObserverButton({ run, node }: NodeProps) {
 export function NodeDetails({ run: handle, node }: SelectedProps) {
   const run = useLive(handle)
   const t = useMessages()
-  const { frame, protocol } = run
-  const { shape, meaning } = presenterFor(protocol).topology({ run, frame, t })
-  // Elsewhere a node knows its neighbours, or all addresses, in advance.
-  const usesSeeds = detectsFailures(protocol) && shape === 'mesh' && !meaning
-  const seeds = usesSeeds ? startingSeeds(run, node, frame.tick) : []
+  const seeds = usesSeeds(run, t) ? startingSeeds(run, node, run.frame.tick) : []
   return (
     <details className="node-details">
       <summary>{t.node.details}</summary>
