@@ -22,6 +22,10 @@ export const enFaultMenu = ({ plural, number }: Format) => {
     inForce: {
       label: 'Faults in force',
       count: (count: number): string => `${number(count)} ${plural(count, 'fault', 'faults')}`,
+      toCome: (count: number): string => `${number(count)} to come`,
+      coming: 'Still to come',
+      andMore: (count: number): string => `and ${number(count)} more`,
+      removeComing: (count: number): string => (count === 1 ? 'Remove it' : 'Remove them'),
       restart: 'Restart',
       resume: 'Resume',
       split: 'Split',

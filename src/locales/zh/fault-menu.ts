@@ -23,6 +23,10 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
     inForce: {
       label: '当前故障',
       count: (count) => `${number(count)} 个故障`,
+      toCome: (count) => `${number(count)} 个待发生`,
+      coming: '即将发生的故障',
+      andMore: (count) => `另有 ${number(count)} 个`,
+      removeComing: (count) => (count === 1 ? '移除' : '全部移除'),
       restart: '重启',
       resume: '恢复运行',
       split: '分区',

@@ -60,9 +60,9 @@ export function nodeToBreak(run: Run): number {
   return up[node] === 1 ? node : Math.max(0, up.indexOf(1))
 }
 
-/** Whether a fault's expected effect holds. For most faults it is about member lists with stamps. */
+/** Whether to print a fault's expected effect. For most faults it holds only for member lists with stamps. */
 export function hasExpectedEffect(fault: Fault, context: FaultContext): boolean {
-  return hasStamps(context) || fault.table !== undefined
+  return !context.isPresented && (hasStamps(context) || fault.table !== undefined)
 }
 
 /** Whether a fault applies to a stream, which never duplicates or corrupts data. */
@@ -145,6 +145,8 @@ export interface FaultContext extends Pick<Declaration, 'holds' | 'persistsState
   readonly names: boolean
   /** The active faults. */
   readonly inForce: readonly ActiveFault[]
+  /** A class may be asked to predict a fault's effect, so the menu must not give it away. */
+  readonly isPresented?: boolean
   readonly defaults?: MenuDefaults | undefined
 }
 
@@ -166,6 +168,7 @@ export function faultContextOf(run: Run): FaultContext {
     maxNodes: run.registry.maximumNodes,
     truths,
     inForce,
+    isPresented: run.viewState.get().present,
     holds: run.protocol.holds,
     persistsState: run.protocol.persistsState,
     streams: run.protocol.streams?.(scenario.params) === true,
