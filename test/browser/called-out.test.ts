@@ -5,7 +5,11 @@ import { call, expect, openPage, test } from './fixture.ts'
 test.use({ viewport: { width: 1280, height: 720 } })
 
 const button = (page, name) => page.getByRole('button', { name, exact: true })
-const actionsOf = async (page) => (await call(page, 'state')).actions
+
+async function actionsOf(page) {
+  const [, payload] = (await call(page, 'link')).split('#run=')
+  return JSON.parse(Buffer.from(payload, 'base64url').toString()).scenario.actions
+}
 
 async function kill(page, node) {
   await page.locator(`.graph-node[data-node="${node}"]`).click()
