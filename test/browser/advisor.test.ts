@@ -13,7 +13,7 @@ test('a long configuration is read in a worker, and cannot be measured until the
   const measure = page.getByRole('button', { name: 'Measure', exact: true })
   const comment = `# ${'x'.repeat(50_000)}\n`
   const download = new Promise((resolve) => page.route('**/config.worker*', resolve))
-  await text.fill(`${comment}memberlist:\n  gossip_nodes: 7`)
+  await text.fill(`${comment}memberlist:\n  gossip_nodes: 7\nauth_enabled: false`)
   const route = await download
   await expect(text).toHaveAccessibleDescription(/^Reading the configuration/)
   await expect(measure).toBeDisabled()
@@ -51,6 +51,11 @@ test('values without a known key are read as those of the system that is then ch
   await text.fill('{"gossip_lan":{"probe_interval":"2s"}}')
   await system.selectOption('redis')
   await expect(system).toHaveValue('redis')
+  await text.fill('memberlist:\n  gossip_nodes: 5')
+  await expect(text).toHaveAccessibleDescription(/^Line 2: these settings may belong to Loki, Mimir or Tempo/)
+  await expect(system).toHaveValue('')
+  await system.selectOption('tempo')
+  await expect(page.getByRole('row', { name: 'gossip_interval 1s default' })).toBeVisible()
 })
 
 test('a pasted Consul block leads to a copied recommendation and a comparison', async ({ page, context }) => {

@@ -5,10 +5,11 @@ import { MAX_CONFIG_LENGTH, readConfig } from '../../src/interop/config/read.ts'
 import { writeConfig } from '../../src/interop/config/write.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { slowTest } from '../support/cases.ts'
+import { readAsLokiIfAsked } from '../support/config.ts'
 
 /** Each system with its settings as `key=value@line`, then the errors as `code@line` and the warnings as `(code@line)`. */
 function summary(text: string): string {
-  const { systems, errors, warnings } = readConfig(text)
+  const { systems, errors, warnings } = readAsLokiIfAsked(text)
   return [
     ...systems.map(({ system, found }) =>
       [system.id, ...found.map(({ setting, value, line }) => `${setting.key}=${value}@${line}`)].join(' '),
@@ -83,7 +84,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['cluster-node-timeout 5s', 'redis; bad-value@1'],
   [
     'pekko {\n  remote.watch-failure-detector.threshold = 3\n  cluster {\n    seed-nodes = ["pekko://a@b:1"]\n    failure-detector {\n      threshold = 12.0\n      acceptable-heartbeat-pause: 10 seconds\n      acceptable-heartbeat-pause = ${?PAUSE}\n    }\n    multi-data-center.failure-detector.heartbeat-interval = 3 s\n  }\n}',
-    'pekko threshold=12@6 acceptable-heartbeat-pause=10000@8; (default@8); (ignored@10)',
+    'pekko threshold=12@6; placeholder@8; (ignored@10)',
   ],
   ['sd = 200\nakka.cluster."failure-detector".min-std-deviation = ${sd}', 'akka min-std-deviation=200@2'],
   ['akka: {\n  cluster.failure-detector: {\n    threshold: 10\n  }\n}', 'akka threshold=10@3'],
@@ -92,7 +93,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   // Templates and variables.
   [
     'datacenter = "{{ consul_dc }}"\n{% if x %}ui = true{% endif %}\ngossip_lan {\n  probe_interval = "{{ consul_probe | default(\'2s\') }}"\n  suspicion_mult = 6\n}',
-    'consul probe_interval=2000@4 suspicion_mult=6@5; (default@4)',
+    'consul suspicion_mult=6@5; placeholder@4',
   ],
   [
     '{\n "bind_addr": "{{ GetPrivateIP }}",\n "server": {{ is_server | lower }},\n{% if a %}\n "ui": true,\n{% endif %}\n "gossip_lan": {"suspicion_mult": 6}\n}',
@@ -104,16 +105,16 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ],
   [
     'encrypt = "${gossip_key}"\nretry_join = ${jsonencode(servers)}\n%{ if tuned ~}\ngossip_lan {\n suspicion_mult = 6\n probe_interval = "${probe}"\n}\n%{ endif ~}',
-    'consul suspicion_mult=6@5; placeholder@6',
+    'consul suspicion_mult=6@5; placeholder@6; conditional@6',
   ],
   [
     'memberlist:\n  bind_addr: [${POD_IP}]\n  gossip_interval: ${GOSSIP:-500ms}\n  gossip_nodes: ${NODES:4}',
-    'loki gossip_interval=500@3 gossip_nodes=4@4; (default@3); (default@4)',
+    'loki; placeholder@3; placeholder@4',
   ],
   ['memberlist:\n  gossip_interval: ${GOSSIP}', 'loki; placeholder@2'],
   [
     'memberlist:\n  gossip_nodes: {{ .Values.n | default 4 }}\n  join_members:\n  - dns+{{ include "mimir.fullname" . }}-gossip-ring.{{ .Release.Namespace }}.svc:{{ include "p" . }}',
-    'loki gossip_nodes=4@2; (default@2)',
+    'loki; placeholder@2',
   ],
   [
     "memberlist:\n  join_members:\n{% for h in groups['loki'] %}\n    - {{ h }}:7946\n{% endfor %}\n  gossip_nodes: 5",
@@ -126,7 +127,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ],
   [
     'args:\n- --cluster.probe-interval=$(PROBE)\n- --cluster.probe-timeout=${T:-1s}',
-    'alertmanager probe-timeout=1000@3; placeholder@2; (default@3)',
+    'alertmanager; placeholder@2; placeholder@3',
   ],
   ['cluster-node-timeout {{ redis_timeout }}', 'redis; placeholder@1'],
   ['akka.cluster.failure-detector {\n threshold = ${PHI}\n}', 'akka; placeholder@2'],

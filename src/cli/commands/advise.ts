@@ -9,7 +9,7 @@ import {
   probeOutlastsInterval,
   timeoutPlanOf,
 } from '../../experiments/advisor/plan.ts'
-import { defaultSettings, SYSTEMS } from '../../experiments/advisor/systems.ts'
+import { defaultSettings, SYSTEMS, type System } from '../../experiments/advisor/systems.ts'
 import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
 import { readPlan } from '../../experiments/sweep/plan.ts'
 import { MIN_PAIRS } from '../../experiments/sweep/sign-test.ts'
@@ -23,6 +23,7 @@ import {
 import type { FoundSetting } from '../../interop/config/precedence.ts'
 import {
   type Config,
+  errorsFor,
   mismatchOf,
   NO_CONFIG,
   productName,
@@ -103,7 +104,7 @@ function parsePauses(text: string): number {
 async function run(path: string | undefined, options: Options, context: Context): Promise<void> {
   const { system: id, jobs, json, ...conditions } = options
   const config = path === undefined ? NO_CONFIG : await loadConfig(path, id, context)
-  const system = SYSTEMS.find((one) => one.id === id) ?? config.systems[0]?.system
+  const system = systemToAdvise(config, id)
   if (system === undefined)
     throw new CliError('Give a configuration file, or --system to start from its defaults.')
   const other = mismatchOf(config, system)
@@ -141,10 +142,16 @@ async function run(path: string | undefined, options: Options, context: Context)
   else context.stdout(`${textOf(advice, answer, found, productName(system, config))}\n`)
 }
 
+function systemToAdvise(config: Config, id: string | undefined): System | undefined {
+  return SYSTEMS.find((one) => one.id === id) ?? config.systems[0]?.system
+}
+
 async function loadConfig(path: string, systemId: string | undefined, context: Context): Promise<Config> {
   const bytes = unwrap(await readBytes(path, context, false), nameOf(path))
   const config = readConfig(unwrap(decodeText(bytes), nameOf(path)), systemId)
-  const errors = config.errors.map((one) => describeConfigError(one, messages))
+  const errors = errorsFor(config, systemToAdvise(config, systemId)).map((one) =>
+    describeConfigError(one, messages),
+  )
   if (errors.length > 0) throw new CliError(`${nameOf(path)}: ${errors.join(' ')}`)
   for (const warning of config.warnings) context.stderr(`note: ${describeConfigWarning(warning, messages)}\n`)
   return config

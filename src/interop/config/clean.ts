@@ -1,7 +1,9 @@
 /** Prepares pasted text for the parsers. Every line keeps its number. */
 
-/** Stands for a value that a template or the environment supplies. Its default, if any, follows a tilde. */
+/** Stands for a value that a template or the environment supplies. A default does not say which value is in use. */
 export const PLACEHOLDER = 'PLACEHOLDER'
+/** Stands for a switch that is off by default, and so is no sign that a feature is in use. */
+export const OFF_BY_DEFAULT = `${PLACEHOLDER}~no`
 
 export const blank = (text: string): string => text.replace(/[^\n]/g, '')
 
@@ -25,7 +27,7 @@ const STATEMENT =
 const EITHER_NUMBER =
   /["']?\d[\w.]{0,20}["']? *(?:\{\{|\{%|%\{|<%)[-~]? *(?:else|elif|elsif)\b[^{}%\n]{0,200}(?:\}\}|%\}|\}|%>) *["']?\d[\w.]{0,20}["']?/g
 const EXPRESSION = /\{\{.{0,200}?\}\}|<%=.{0,200}?%>|\$\{[^{}\n]{0,200}\}/g
-const DEFAULT = /(?:^\$\{\w+:-?|\bdefault[ ("']+)(\d[\w.]*|no)[ )"'-]*\}+$/
+const DEFAULTS_TO_NO = /(?:^\$\{\w+:-?|\bdefault[ ("']+)no[ )"'-]*\}+$/
 /** The variable in `${NAME:-4}`, `${?NAME}` or `{{ .Values.name | default 4 }}`. */
 const VARIABLE_NAME = /^\$\{\??(\w+)|(\w+) *\||(\w+)\W*$/
 /** A name that is given a number, in a script, in YAML or among a container's variables. */
@@ -40,10 +42,8 @@ export function withoutTemplates(text: string): string {
     .replace(EITHER_NUMBER, PLACEHOLDER)
     .replace(STATEMENT, blank)
     .replace(EXPRESSION, (expression) => {
-      const fallback = DEFAULT.exec(expression)?.[1]
-      // If the text sets the variable too, its default is not the value in use.
       const isSet = assigned.has(VARIABLE_NAME.exec(expression)?.slice(1).find(Boolean) ?? '')
-      if (fallback !== undefined) return isSet ? PLACEHOLDER : `${PLACEHOLDER}~${fallback}`
+      if (DEFAULTS_TO_NO.test(expression)) return isSet ? PLACEHOLDER : OFF_BY_DEFAULT
       // HOCON may define the value itself.
       if (!isHocon || !expression.startsWith('$')) return PLACEHOLDER
       return isSet ? expression.replace('?', '') : expression

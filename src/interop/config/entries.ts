@@ -265,7 +265,7 @@ export function parseBlocks(text: string): Parsed {
 /** A substitution, perhaps followed by a unit. */
 const SUBSTITUTION = /^\$\{(\?)?([^}]+)\}( \w+)?$/
 
-/** Resolves HOCON's `${path}` of a plain value. An unresolved `${?NAME}` has the earlier value as its default. */
+/** Resolves HOCON's `${path}` of a plain value. An unresolved `${?NAME}` may replace the key's other value. */
 function substitute(entries: readonly Entry[]): readonly Entry[] {
   const values = new Map(
     entries.filter(({ text }) => text !== '' && !text.startsWith('${')).map((one) => [one.path, one.text]),
@@ -275,8 +275,7 @@ function substitute(entries: readonly Entry[]): readonly Entry[] {
     const value = path === undefined ? undefined : values.get(path)
     if (value === undefined) {
       if (!isOptional) return [entry]
-      const earlier = values.get(entry.path)
-      return earlier === undefined ? [] : [{ ...entry, text: `${PLACEHOLDER}~${earlier}` }]
+      return values.has(entry.path) ? [{ ...entry, text: PLACEHOLDER }] : []
     }
     if (!values.has(entry.path)) values.set(entry.path, value + unit)
     return [{ ...entry, text: value + unit }]

@@ -22,8 +22,6 @@ export interface FoundSetting {
   readonly line: number
   /** Every line that gives it a value. */
   readonly lines: readonly number[]
-  /** Whether the value is only a variable's default. */
-  readonly isVariable: boolean
 }
 
 /**
@@ -79,8 +77,7 @@ export function readValue(
   inForce: readonly Entry[],
   { errors, warnings }: Problems,
 ): readonly FoundSetting[] {
-  const numberIn = ({ text }: Entry): number | null =>
-    parseValue(system, setting, text.trim().replace(`${PLACEHOLDER}~`, ''))
+  const numberIn = ({ text }: Entry): number | null => parseValue(system, setting, text.trim())
   const last = inForce.findLast((one) => numberIn(one) === null) ?? (inForce.at(-1) as Entry)
   const exact = numberIn(last)
   const { line } = last
@@ -95,10 +92,9 @@ export function readValue(
   else {
     const other = entries.findLast((one) => (numberIn(one) ?? exact) !== exact)
     if (other) warnings.push({ code: 'overridden', ...at, line: other.line })
-    if (isVariable) warnings.push({ code: 'default', ...at })
     const value = Math.round(exact)
     const lines = [...new Set(entries.map((one) => one.line))].sort((a, b) => a - b)
-    return [{ setting, value, exact: value === exact ? null : exact, line, lines, isVariable }]
+    return [{ setting, value, exact: value === exact ? null : exact, line, lines }]
   }
   return []
 }

@@ -17,7 +17,7 @@ export type ConfigError =
   | { readonly code: 'unknown-system' | 'log' | 'no-profile' | Guess }
   | { readonly code: 'syntax' | 'tabs' | 'include' | 'detector' | 'operator'; readonly line: number }
   | {
-      readonly code: 'variable-block' | 'loki-or-tempo' | 'serf-profile' | 'tcp-pings'
+      readonly code: 'variable-block' | 'loki-or-tempo' | 'unnamed-memberlist' | 'serf-profile' | 'tcp-pings'
       readonly line: number
     }
   | { readonly code: 'two-clusters'; readonly line: number; readonly otherLine: number }
@@ -28,7 +28,7 @@ export type ConfigError =
 /** Explains how the text was read. Whatever would make the advice wrong is an error instead. */
 export type ConfigWarning =
   | { readonly code: 'syntax' | 'tabs' | 'assumed'; readonly line: number }
-  | AtSetting<'overridden' | 'default' | 'ignored' | 'chart'>
+  | AtSetting<'overridden' | 'ignored' | 'chart'>
   | { readonly code: 'outside'; readonly line: number; readonly wrapper: string }
 
 /** The lists to which the steps of reading add. */

@@ -58,19 +58,23 @@ const TEMPO = new RegExp(
 const TEMPO_BLOCK = /(^|\.)(storage\.trace|distributor\.receivers|compactor\.compaction)(\.|$)/
 const TEMPO_HEADING = /^(#|\$ (sudo )?cat|==>) *\S{0,200}tempo\.ya?ml\b/m
 const LOKI_OR_MIMIR = /^(loki|mimir):|\bgrafana\/(loki|mimir)\b|\b(schema_config|blocks_storage)"?:/m
+/** Names, keys and flags of the products with Loki's defaults. A text about Tempo may mention them too. */
+const LOKI_HINT =
+  /loki|mimir|cortex|pyroscope|\b(auth_enabled|(limits|storage)_config|schemaConfig|deploymentMode|singleBinary)"?:|\bmemberlist\.join\b/i
+const LOKI_HEADING = /^(#|\$ (sudo )?cat|==>) *\S{0,200}(loki|mimir)[\w/-]{0,40}\.ya?ml\b/m
+const TEMPO_NAME = /tempo(?!ra)/i
 
-/** Tempo has the settings of Loki and Mimir, with other defaults. */
+/** Tempo has the settings of Loki and Mimir, with other defaults. A text may show both, or neither. */
 export function grafanaProductsIn(input: string, code: string, entries: readonly Entry[]) {
   const hasBlock = entries.some(({ path }) => TEMPO_BLOCK.test(path))
-  return {
-    hasTempo: hasBlock || TEMPO.test(code) || TEMPO_HEADING.test(input),
-    hasLoki: LOKI_OR_MIMIR.test(code),
-  }
+  const hasTempo = hasBlock || TEMPO.test(code) || TEMPO_HEADING.test(input)
+  const hintsAtLoki = LOKI_HINT.test(code) && !hasTempo && !TEMPO_NAME.test(code)
+  return { hasTempo, hasLoki: hintsAtLoki || LOKI_OR_MIMIR.test(code) || LOKI_HEADING.test(input) }
 }
 
 /** Returns the id of the system that an entry's place names, as in the values of an umbrella chart. */
 export function grafanaOwnerOf({ path, within = '', spelling }: Entry): 'loki' | 'tempo' | null {
   // Tempo has no flags for these settings.
   if (spelling || /loki|mimir/i.test(within + path)) return 'loki'
-  return /tempo(?!ra)/i.test(within + path) ? 'tempo' : null
+  return TEMPO_NAME.test(within + path) ? 'tempo' : null
 }

@@ -5,7 +5,7 @@
 import { type Settings, SYSTEMS, type System } from '../../experiments/advisor/systems.ts'
 import { groupBy } from '../../sim/core/lists.ts'
 import { findTwoCharts, ignoredByChart } from './charts.ts'
-import { tidy, withoutComments, withoutTemplates } from './clean.ts'
+import { lineAt, tidy, withoutComments, withoutTemplates } from './clean.ts'
 import { findConditional, templateBranches } from './conditions.ts'
 import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
@@ -111,6 +111,11 @@ export function readConfig(input: string, chosenId?: string): Config {
   if (detected.length === 0) return fail({ code: 'unknown-system' }, ...misspelt)
 
   if (isUnknown) warnings.push({ code: 'assumed', line: 1 })
+  const ofLoki = written.filter(({ system }) => system.id === 'loki')
+  const mayBeTempo =
+    detected.some(({ id }) => id === 'loki') &&
+    !grafana.hasLoki &&
+    ofLoki.every(({ entries }) => entries.every((one) => grafanaOwnerOf(one) === null))
   const parts = partsOf(input)
   const systems = detected.map((system) => {
     const toEdit = new Map<string, Entry>()
@@ -125,7 +130,7 @@ export function readConfig(input: string, chosenId?: string): Config {
       return readValue(one, inForce, problems)
     })
     const isAmbiguous =
-      system.id === 'loki' ? !grafana.hasLoki : system !== TEMPO && found.length > 0 && !namesBlock(code)
+      system.id === 'loki' ? mayBeTempo : system !== TEMPO && found.length > 0 && !namesBlock(code)
     return { system, found, forms: formsOf(system, toEdit, source), isAmbiguous }
   })
   const dropped = findDropped([...unused], written)
@@ -147,8 +152,15 @@ export function readConfig(input: string, chosenId?: string): Config {
     ...findInclude(detected, written, lines),
     ...findOperator(lines),
   )
-  if (errors.length === 0)
+  // A variable may turn out not to matter: see `errorsFor`.
+  if (errors.every(({ code }) => code === 'placeholder'))
     errors.push(...findTwoCharts(written), ...findConditional(written, original, templateBranches(original)))
+  const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)
+  if (mayBeTempo && !isNamed && lacksTempoSetting(ofLoki)) {
+    const line =
+      ofLoki[0]?.entries[0]?.line ?? lineAt(code, Math.max(0, code.search(/memberlist|join_members/)))
+    return { ...fail(...errors, { code: 'unnamed-memberlist', line }), warnings }
+  }
   return {
     systems,
     errors,
@@ -156,8 +168,15 @@ export function readConfig(input: string, chosenId?: string): Config {
     isJson: JSON_KEY.test(code),
     wrapper,
     isValkey: namesValkey(code, original),
-    isChosen: isUnknown,
+    isChosen: isUnknown || (mayBeTempo && isNamed),
   }
+}
+
+/** Whether a setting is left out for which Tempo has another default than Loki. */
+function lacksTempoSetting(written: readonly Written[]): boolean {
+  return Object.keys(TEMPO.defaults ?? {}).some((param) =>
+    written.every(({ setting }) => setting.param !== param),
+  )
 }
 
 /** Whether the text says which of Consul's pools it configures, or whether it is for Akka or Pekko. */
@@ -181,8 +200,11 @@ export function needsNaming({ errors, systems, isChosen = false }: Config): bool
   return isChosen || (systems.length === 0 && errors.length > 0 && !isUnreadable)
 }
 
-/** Valkey has the settings and the identifier of Redis. */
-export function productName({ id, name }: System, config?: Config): string {
+/** Valkey has the settings and the identifier of Redis. A block that sets all of Tempo's own defaults fits Loki too. */
+export function productName(system: System, config?: Config): string {
+  const { id, name } = system
+  if (id === 'loki' && config && !config.isChosen && readingOf(config, system)?.isAmbiguous)
+    return `${name} / ${TEMPO.name}`
   return id === 'redis' && config?.isValkey ? 'Valkey Cluster' : name
 }
 
@@ -192,6 +214,12 @@ export function readingOf({ systems }: Config, system: System): FoundSystem | un
     systems.find((one) => one.system === system) ??
     systems.find((one) => one.isAmbiguous && one.system.settings === system.settings)
   )
+}
+
+/** Returns the errors that stop the advice on a system. A variable in the settings of another system does not. */
+export function errorsFor(config: Config, system: System | undefined): readonly ConfigError[] {
+  const own = system && readingOf(config, system)?.system
+  return config.errors.filter((error) => !own || error.code !== 'placeholder' || error.system === own)
 }
 
 /** Returns the system that a configuration is for, if that rules out advice on `system`. */

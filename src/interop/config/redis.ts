@@ -1,5 +1,5 @@
 /** Tells Redis Cluster from Valkey, and from deployments that are no cluster. */
-import { PLACEHOLDER } from './clean.ts'
+import { OFF_BY_DEFAULT, PLACEHOLDER } from './clean.ts'
 
 const CLUSTER =
   /cluster[_-]enabled\W{1,20}(yes|true)\b|\bkind: (Redis|Valkey)Cluster\b|\b(REDIS|VALKEY)_NODES\b|-cli --cluster\b|^(redis|valkey)-cluster:$/im
@@ -11,7 +11,7 @@ const OTHER_PROCESS =
   /\bsentinel (monitor|myid)\b|--sentinel\b|(^[ \t]*|--)(replicaof|slaveof)(?!\W+no\W+one\b)["', ]/im
 /** The server with the timeout also reads a file that is not in the text. */
 const OTHER_FILE = /^[ \t]*include |\.conf\b(.|\n(?=[ \t]*-)){0,200}--cluster-node-timeout/m
-const VARIABLE_MODE = new RegExp(`cluster[_-]enabled\\W{1,20}${PLACEHOLDER}(?!~no)`, 'i')
+const VARIABLE_MODE = new RegExp(`cluster[_-]enabled\\W{1,20}(?!${OFF_BY_DEFAULT})${PLACEHOLDER}`, 'i')
 /** A file that is included later may switch it on again. */
 const SWITCHED_OFF = /cluster[_-]enabled\W{1,20}no\b/i
 /** These may also belong to a Sentinel that is disabled, or to another chart. */

@@ -45,19 +45,15 @@ export function writeConfig(
   // Without the defaults that are Tempo's own, its block would be read back with Loki's.
   const always = [main, ...Object.keys(system.defaults ?? {})]
   const relevant = system.settings.filter((one) => notable.includes(one) || always.includes(one.param))
-  // A setting that stays must not be rounded, nor lose its variable.
+  // A setting that stays must not be rounded.
   const unchanged = found.filter(({ setting, value }) => settings[setting.param] === value)
   const values = { ...settings }
   for (const { setting, value, exact } of unchanged) values[setting.param] = exact ?? value
-  const literal = relevant.filter(
-    (one) => !unchanged.some(({ setting, isVariable }) => setting === one && isVariable),
-  )
 
   const formOf = ({ key }: Setting): Form => forms[key] ?? { kind: 'native' }
-  const written = literal.length > 0 ? literal : relevant
-  const ids = written.map((one) => blockIdOf(formOf(one)))
+  const ids = relevant.map((one) => blockIdOf(formOf(one)))
   const blocks = [...new Set(ids)].map((id) => {
-    const group = written.filter((_, index) => ids[index] === id)
+    const group = relevant.filter((_, index) => ids[index] === id)
     const { kind, within } = formOf(group[0] as Setting)
     const pairs = group.map(
       (one) => [formOf(one), formatValue(system, one, Number(values[one.param]))] as const,

@@ -105,6 +105,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         'variable-block': 'this block of settings comes from a variable. Write out the settings in use.',
         'loki-or-tempo':
           'this setting may belong to Loki or to Tempo, whose defaults differ. Give the configuration of only one of them.',
+        'unnamed-memberlist':
+          'these settings may belong to Loki, Mimir or Tempo, whose defaults differ. Name the system with --system loki or --system tempo, or under “System” on the page.',
         'serf-profile':
           'Serf is simulated only with the LAN profile. Start from DefaultLANConfig(), and assign the values in which your profile differs.',
         'tcp-pings':
@@ -140,8 +142,6 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `Line ${line}: YAML cannot be indented with tabs. Use spaces, and check the settings that were recognised.`,
       syntax: (line: number, _key: string): string =>
         `Line ${line}: the syntax is not valid here. Check the settings that were recognised.`,
-      default: (line: number, key: string): string =>
-        `Line ${line}: ${key} comes from a variable, whose default was used.`,
       outside: (line: number, wrapper: string): string =>
         `Line ${line}: this setting is outside ${wrapper}. The advice is for ${wrapper}, with the top level as its fallback. If your application loads another block, give only that one.`,
       overridden: (line: number, key: string): string =>

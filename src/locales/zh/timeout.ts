@@ -75,6 +75,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         'variable-block': '这个配置块取自变量。请写出实际使用的设置。',
         'loki-or-tempo':
           '此设置可能属于 Loki，也可能属于 Tempo，而两者的默认值不同。请只提供其中一个的配置。',
+        'unnamed-memberlist':
+          '这些设置可能属于 Loki、Mimir 或 Tempo，而它们的默认值不同。请用 --system loki 或 --system tempo 指定系统，或在页面的“系统”中选择。',
         'serf-profile': 'Serf 只能按 LAN 的默认值模拟。请改用 DefaultLANConfig()，再逐项写出与之不同的值。',
         'tcp-pings': 'DisableTcpPings 不在模拟范围内。如需启用 TCP 探测时的建议，请删除此行。',
       },
@@ -103,7 +105,6 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         '文本中没有已知的配置项，因此按你选择的系统读取。如果这是 Helm values，请确认建议的设置写在 chart 会读取的位置，例如 structuredConfig、extraConfig 或 extraArgs。',
       tabs: (line) => `第 ${line} 行：YAML 不能用制表符缩进。请改用空格，并核对识别出的设置。`,
       syntax: (line) => `第 ${line} 行：语法有误。请核对识别出的设置。`,
-      default: (line, key) => `第 ${line} 行：${key} 取自变量，已采用该变量的默认值。`,
       outside: (line, wrapper) =>
         `第 ${line} 行：此设置不在 ${wrapper} 内。建议针对 ${wrapper}，其中未设置的值取自顶层。如果应用加载的是另一个配置块，请只提供那一块。`,
       overridden: (line, key) => `第 ${line} 行：此处的 ${key} 被文本中的另一个值覆盖，因此不生效。`,

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { pasteConfig } from '../../../src/app/experiments/timeout/paste-config.ts'
+import { SYSTEMS } from '../../../src/experiments/advisor/systems.ts'
 import { packConfig } from '../../../src/interop/config/page/calls.ts'
 import { readConfig } from '../../../src/interop/config/read.ts'
 import { DummyWorker } from '../../support/dummy-worker.ts'
@@ -60,4 +61,18 @@ test('a late result does not replace a newer text', async () => {
     pasted: { text: 'suspicion_mult = 9' },
     question: { settings: { suspicionMult: 9 } },
   })
+})
+
+test.each(['loki', 'tempo'])('a bare memberlist block is read once %s is chosen, before or after', (id) => {
+  const system = SYSTEMS.find((one) => one.id === id)
+  const [before, after] = [openPage(null).forms, openPage(null).forms]
+  pasteConfig(before, '', system)
+  pasteConfig(after, 'memberlist:\n  gossip_nodes: 5')
+  expect(after.get().pasted.config.errors).toEqual([{ code: 'unnamed-memberlist', line: 2 }])
+  pasteConfig(after, 'memberlist:\n  gossip_nodes: 5', system)
+  for (const forms of [before, after]) {
+    for (const value of [6, 7]) pasteConfig(forms, `memberlist:\n  gossip_nodes: ${value}`)
+    expect(forms.get().pasted.config.errors).toEqual([])
+    expect(forms.get().question).toMatchObject({ system: { id }, settings: { gossipNodes: 7 } })
+  }
 })

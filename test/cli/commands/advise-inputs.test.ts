@@ -49,7 +49,31 @@ test('Tempo is simulated and returned with its own defaults', async () => {
   })
 })
 
+test('a block that may be Loki’s or Tempo’s is refused with the way out', async () => {
+  expect(await advise('memberlist:\n  gossip_nodes: 5')).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/Line 2: .*--system loki or --system tempo/),
+  })
+})
+
+test('a block that sets all that differs is not put down to Loki alone', async () => {
+  const stdin = 'memberlist:\n  retransmit_factor: 2\n  gossip_interval: 1s\n  gossip_nodes: 2'
+  const line = 'advise - --nodes 3 --trials 1 --jobs 1'
+  expect((await cli(line, { stdin })).stdout).toMatch(/^Loki \/ Mimir \/ Tempo: /)
+  expect((await cli(`${line} --system tempo`, { stdin })).stdout).toMatch(/^Tempo: /)
+})
+
+test('a variable with a default stops only the advice that depends on it', async () => {
+  const text = `gossip_lan { suspicion_mult = 5 }\ngossip_wan { suspicion_mult = \${MULT:-6} }`
+  expect(await advise(text)).toMatchObject({ current: { settings: { suspicion_mult: 5 } } })
+  expect(await advise(text, '--system consul-wan')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('Line 2: suspicion_mult comes from a variable. Replace it'),
+  })
+})
+
 test.each([
+  ['loki', 'memberlist:\n  gossip_nodes: 5', { gossip_nodes: 5, gossip_interval: 200 }],
   ['tempo', 'memberlist:\n  gossip_nodes: 5', { gossip_nodes: 5, gossip_interval: 1000 }],
   ['akka', 'acceptable-heartbeat-pause = 9s', { 'acceptable-heartbeat-pause': 9000 }],
   ['consul-wan', 'suspicion_mult = 9', { suspicion_mult: 9, probe_interval: 5000 }],

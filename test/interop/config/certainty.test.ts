@@ -17,6 +17,9 @@ function outcome(text, chosenId?) {
     .join('; ')
 }
 
+/** A bare block may be Tempo’s too, so its system has to be named. */
+const namedIn = (text) => (/^memberlist:/m.test(text) ? 'loki' : undefined)
+
 const LAN = 'c := memberlist.DefaultLANConfig()\n'
 const PAUSE = 'akka.cluster.failure-detector.acceptable-heartbeat-pause'
 
@@ -49,6 +52,8 @@ test.each([
   ['phi_convict_threshold: 8\nphi_convict_threshold: 12', 'cassandra 12'],
   ['redis-server a.conf --cluster-node-timeout 9000\ncluster-node-timeout 5000', 'redis 9000'],
   ['gossip_lan { suspicion_mult = 6 }\ngossip_lan { suspicion_mult = 6 }', 'consul 6'],
+  ['redis-server a.conf --cluster-node-timeout 9000\ncluster-node-timeout ${T:-5000}', 'redis 9000'],
+  [`${PAUSE} = \${?PAUSE}\n${PAUSE} = 20s`, 'akka 20000'],
   // Nothing does.
   [
     `ConfigFactory.parseString("${PAUSE} = 20s").withFallback(ConfigFactory.parseString("${PAUSE} = 3s"))`,
@@ -78,7 +83,7 @@ test.each([
     'loki:\n  extraMemberlistConfig:\n    gossip_nodes: 4\nmimir:\n  structuredConfig:\n    memberlist:\n      gossip_nodes: 5',
     'conflict@3,7',
   ],
-])('the two values in %j give %s', (text, expected) => expect(outcome(text)).toBe(expected))
+])('the two values in %j give %s', (text, expected) => expect(outcome(text, namedIn(text))).toBe(expected))
 
 test.each([
   [`${PAUSE} = 4 * 5s`, 'bad-value@1'],
@@ -89,6 +94,13 @@ test.each([
   ['memberlist:\n  gossip_nodes: {% if a %}1{% else %}2{% endif %}', 'placeholder@2'],
   ['--cluster.probe-interval={{ if .a }}"1s"{{ else }}"2s"{{ end }}', 'placeholder@1'],
   ['base { failure-detector.threshold = 12 }\nakka.cluster = ${base}', 'unread@1'],
+  ['redis-server --cluster-node-timeout ${T:-5000}', 'placeholder@1'],
+  ['REDIS_CLUSTER_NODE_TIMEOUT="${REDIS_CLUSTER_NODE_TIMEOUT:-5000}"', 'placeholder@1'],
+  ['cluster-node-timeout {{ timeout | default(5000) }}', 'placeholder@1'],
+  ['phi_convict_threshold: {{ default 8 .Values.phi }}', 'placeholder@1'],
+  ['phi_convict_threshold: ${PHI:8}', 'placeholder@1'],
+  [`${PAUSE} = \${PAUSE:-3s}`, 'placeholder@1'],
+  [`${PAUSE} = 3s\n${PAUSE} = \${?PAUSE}`, 'placeholder@2'],
   ['T=9000\nredis-server --cluster-node-timeout ${T:-5000}', 'placeholder@2'],
   ['n: 6\nmemberlist:\n  gossip_nodes: {{ .Values.n | default 4 }}', 'placeholder@3'],
   [`export PAUSE=20s\n${PAUSE} = 3s\n${PAUSE} = \${?PAUSE}`, 'placeholder@3'],
@@ -99,7 +111,9 @@ test.each([
   ['akka { }\nAcceptableHeartbeatPause = TimeSpan.FromSeconds(20)', 'unread@2'],
   ['retry_join = ["a"]\ngossip_lan = ${jsonencode(gossip)}', 'variable-block@2'],
   ['auth_enabled: false\nmemberlist: {{ toJson .Values.gossip }}', 'variable-block@2'],
-])('the value in %j is not replaced by a default', (text, expected) => expect(outcome(text)).toBe(expected))
+])('the value in %j is not replaced by a default', (text, expected) =>
+  expect(outcome(text, namedIn(text))).toBe(expected),
+)
 
 const TIMEOUT = 'cluster-node-timeout 9000'
 
@@ -120,7 +134,7 @@ test.each([
     `{{- if .Values.enabled }}\nkind: ConfigMap\ndata:\n  a.conf: |\n    ${TIMEOUT}\n{{- end }}`,
     'redis 9000',
   ],
-])('the condition in %j gives %s', (text, expected) => expect(outcome(text)).toBe(expected))
+])('the condition in %j gives %s', (text, expected) => expect(outcome(text, namedIn(text))).toBe(expected))
 
 test.each([
   ['retransmit_factor: 5', 'two-clusters@3,7'],
@@ -142,14 +156,24 @@ test.each([
   ['data:\n  config: |\n    storage:\n      trace: {}\n    memberlist:\n      gossip_nodes: 5', 'tempo 5'],
   ['distributor:\n  ring: {}\n  receivers:\n    otlp: {}\nmemberlist:\n  gossip_nodes: 5', 'tempo 5'],
   ['compactor:\n  compaction:\n    max_block_bytes: 9\nmemberlist:\n  gossip_nodes: 5', 'tempo 5'],
-  ['tracing:\n  endpoint: tempo:4317\nmemberlist:\n  gossip_nodes: 5', 'loki 5'],
+  ['tracing:\n  endpoint: tempo:4317\nmemberlist:\n  gossip_nodes: 5', 'unnamed-memberlist@4'],
+  ['memberlist:\n  gossip_nodes: 5', 'unnamed-memberlist@2'],
+  ['server: {}\nmemberlist:\n  join_members: [ring]', 'unnamed-memberlist@2'],
+  ['# Not for Loki\nmemberlist:\n  gossip_nodes: 5', 'unnamed-memberlist@3'],
+  ['memberlist:\n  cluster_label: tempo-not-loki\n  gossip_nodes: 5', 'unnamed-memberlist@3'],
+  ['memberlist:\n  gossip_nodes: 5\n  gossip_interval: 1s', 'unnamed-memberlist@3'],
+  ['memberlist:\n  gossip_nodes: 5\n  gossip_interval: 1s\n  retransmit_factor: 3', 'loki 3 1000 5'],
+  ['memberlist:\n  join_members: [loki-memberlist]', 'loki'],
+  ['# mimir.yaml\nmemberlist:\n  gossip_nodes: 5', 'loki 5'],
+  ['auth_enabled: false\nmemberlist:\n  gossip_nodes: 5', 'loki 5'],
+  ['-memberlist.gossip-nodes=5', 'loki 5'],
   ['loki:\n  extraMemberlistConfig:\n    gossip_nodes: 5\ntempo:\n  enabled: false', 'loki 5'],
   [
     'loki:\n  extraMemberlistConfig:\n    gossip_nodes: 5\ntempo:\n  memberlist:\n    gossip_nodes: 6',
     'loki 5; tempo 6',
   ],
   ['schema_config: {}\n---\nmetrics_generator: {}\n---\nmemberlist:\n  gossip_nodes: 5', 'loki-or-tempo@6'],
-  ['gossip_interval: 1s', 'loki 1000'],
+  ['gossip_interval: 1s', 'unnamed-memberlist@1'],
   ['gossip_interval = "1s"', 'consul 1000'],
   ['loki:\n  auth_enabled: false\nnginx: |\n  server {\n  }', 'loki'],
 ])('the product in %j is %s', (text, expected) => expect(outcome(text)).toBe(expected))
@@ -212,7 +236,7 @@ test.each(FORMS)('the advice for %s in the form of %j is read back', (id, text) 
   )
   for (const settings of [defaults, changed]) {
     const blocks = writeConfig(system, settings, defaults, defaults, config)
-    const again = readConfig(joinBlocks(blocks))
+    const again = readConfig(joinBlocks(blocks), id === 'loki' ? id : undefined)
     expect(again.errors.map(({ code }) => code)).toEqual([])
     // Tempo’s block looks like Loki’s, so the defaults are those of the system that is detected.
     const [{ system: read }] = again.systems

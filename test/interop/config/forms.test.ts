@@ -6,6 +6,7 @@ import { writeConfig } from '../../../src/interop/config/write.ts'
 import { en } from '../../../src/locales/en.ts'
 import { withTimeoutText } from '../../../src/locales/timeout.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { readAsLokiIfAsked } from '../../support/config.ts'
 
 const CHANGES = {
   loki: { retransmitMult: 9 },
@@ -18,7 +19,7 @@ const CHANGES = {
 
 /** Applies the system's change. */
 function applyChange(input: string, chosenId?: string) {
-  const config = readConfig(input, chosenId)
+  const config = readAsLokiIfAsked(input, chosenId)
   const [{ system, found }] = config.systems
   const defaults = defaultSettings(system, LOCAL_REGISTRY)
   const current = { ...defaults, ...settingsOf(config, system) }
@@ -118,8 +119,7 @@ test.each([
     'env:\n  - name: REDIS_CLUSTER_NODE_TIMEOUT\n    value: "3000"',
     '- name: REDIS_CLUSTER_NODE_TIMEOUT\n  value: "9000" @env',
   ],
-  // A variable stays, and a report is no configuration.
-  [`memberlist:\n  rejoin_interval: \${REJOIN:-90s}`, 'memberlist:\n  retransmit_factor: 9'],
+  // A report is no configuration.
   ['1) "cluster-node-timeout"\n2) "5000"', 'cluster-node-timeout 9000'],
   ['{"DebugConfig":{"GossipLANSuspicionMult":6}}', '{\n  "gossip_lan": {\n    "suspicion_mult": 9\n  }\n}'],
 ])('%j is answered with %j', (input, expected) => {

@@ -24,7 +24,7 @@ test('each preset of a real system is called by its name, and no other is', () =
     consul: 'Consul LAN',
     'consul-wan': 'Consul WAN',
     nomad: 'Nomad',
-    loki: 'Loki / Mimir',
+    loki: 'Loki / Mimir / Tempo',
     alertmanager: 'Alertmanager',
     pekko: 'Pekko / Akka',
     cassandra: 'Cassandra',

@@ -26,7 +26,7 @@ export function pasteConfig(forms: Store<FormState>, text: string, chosen?: Syst
   const apply = (config: Config): void => applyConfig(forms, text, config, chosenId, chosen)
   forms.get().pasted?.reading?.abort()
   if (text.trim() === '') {
-    applyConfig(forms, text, NO_CONFIG)
+    applyConfig(forms, text, NO_CONFIG, chosen?.id, chosen)
     return
   }
   if (text.length <= LONG_TEXT) {

@@ -13,6 +13,7 @@ import { planText, readPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
 import {
   type Config,
+  errorsFor,
   mismatchOf,
   NO_CONFIG,
   needsNaming,
@@ -68,7 +69,7 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
     pasteConfig(page.forms, text)
   }
   const needsSystem = config.systems.length === 0 && needsNaming(config)
-  const errors = config.errors.map((error) => describeConfigError(error, messages))
+  const errors = errorsFor(config, question.system).map((error) => describeConfigError(error, messages))
   const warnings = new Set(config.warnings.map((warning) => describeConfigWarning(warning, messages)))
   const other = isReading ? undefined : mismatchOf(config, question.system)
   if (other) errors.push(timeout.errors.otherSystem(productName(other, config), question.system.name))
@@ -132,7 +133,7 @@ export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
             onChange={({ target }) => {
               const system = SYSTEMS.find((one) => one.id === target.value) as System
               change({ system, settings: settingsOf(config, system) })
-              if (pasted) pasteConfig(page.forms, pasted.text, system)
+              pasteConfig(page.forms, pasted?.text ?? '', system)
             }}
           >
             {/* Without a blank option, the system that is already selected could not be chosen. */}
@@ -209,7 +210,9 @@ function CurrentSettings({ question: { system, settings }, config, registry }: C
         </tbody>
       </table>
       <p className="note" aria-live="polite">
-        {found && config.errors.length === 0 && timeout.recognised(productName(system, config), found.length)}{' '}
+        {found &&
+          errorsFor(config, system).length === 0 &&
+          timeout.recognised(productName(system, config), found.length)}{' '}
         {others.length > 0 && timeout.alsoFound(format.list(others))}
       </p>
     </>

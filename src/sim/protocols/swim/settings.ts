@@ -179,7 +179,7 @@ const CONSUL = { ...HASHICORP, deadReclaimMs: 30_000 }
 export function swimSystemOf(params: SwimSettings): string | null {
   const hasLifeguard = params.suspicion && params.awareness && params.dynamicSuspicion && params.buddy
   if (!isMemberlist(params) || !hasLifeguard || params.targets === 'random') return null
-  if (!isSerf(params)) return params.tcpPackets ? 'Loki / Mimir' : 'memberlist'
+  if (!isSerf(params)) return params.tcpPackets ? 'Loki / Mimir / Tempo' : 'memberlist'
   if (params.tcpPackets) return null
   if (params.reconnectAll) return params.conflictVote ? null : 'Alertmanager'
   if (params.conflictVote) return 'Serf'
