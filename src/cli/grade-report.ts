@@ -146,7 +146,7 @@ function remedyFor(limit: Limit, timeout: number): string {
     return 'Check that the files exist, that you may read them, and that scripts are text in UTF-8.'
   if (limit === 'unclear online text') return 'Save the code as a .js file of the same name, and grade again.'
   if (limit === 'no readable script')
-    return 'Mark that work yourself, or save the script in it as a .js file beside it, and grade again.'
+    return "Mark that work yourself, or save the script in it as a .js file beside it, and grade again. If it is no student's work, move it out of the folder."
   if (limit === 'unchanged template')
     return "A template is not the student's work, and may be the wrong file. Ask for their script, or enter 0 yourself."
   if (limit === 'unopened archive') return 'Replace each archive with the files in it, and grade again.'

@@ -31,6 +31,6 @@ function reasonToSkip(node: TreeNode, graded: ReadonlySet<string>): string | nul
   return areCopies ? 'its scripts are copies of others, which are graded.' : null
 }
 
-function isTemplate(text: string): boolean {
+export function isTemplate(text: string): boolean {
   return parses(text) && unchangedTemplate(text) !== null
 }

@@ -6,6 +6,12 @@ const WHOLE_NAME =
   /^(draft|final|old|new|v|version|part|code|src|report|starter|skeleton|assignment|task|instruction|screenshot|picture|image|img|figure|fig|asset)s?[ _-]?\d{0,2}$/i
 /** These count anywhere in a name, as in `lab3-handout` or `backup-2027-01-30`. */
 const BACKUP_OR_HANDOUT = /(handout|backup)s?/i
+/** The end of `gossip-v2` or `gossip_old`. */
+const VERSION = /(?<=.)([ _.-]+(draft|final|old|new|v|version|copy)[ _-]?\d{0,2})+$/i
+const ATTEMPT = /^(submission|attempt)[ _-]?\d\d?$/i
+/** What anyone may call a piece of work, in any combination. */
+const WORK_WORDS =
+  /lab|gossip|protocol|script|solution|submission|attempt|main|index|example|template|report|notes?|readme|licen[cs]e|package/gi
 
 /** Returns the word that makes a name generic, such as `old` in `old-2.zip`. */
 export function genericWordIn(name: string): string | undefined {
@@ -23,6 +29,17 @@ export function sharedWordOf(names: readonly string[]): string | undefined {
 /** Whether nothing in a name could be a person's: true of `old` and `lab3-backup`, but not of `ada-handout`. */
 export function isWhollyGeneric(name: string): boolean {
   return genericWordIn(name) !== undefined && personalPartOf(name) === ''
+}
+
+/** Returns what a name without an extension has in common with its versions. */
+export function withoutVersion(stem: string): string {
+  return stem.replace(VERSION, '').replace(ATTEMPT, '$1').toLowerCase()
+}
+
+/** Whether a name may be a person's or a student number, unlike `lab3` or `gossip-report`. */
+export function mayNamePerson(name: string): boolean {
+  const rest = name.replace(WORK_WORDS, '')
+  return !isWhollyGeneric(name) && (rest === name || /\p{L}|\d{3}/u.test(rest))
 }
 
 /** Whether handouts are named after several people, like `ada-handout.zip` and `bob-handout.zip`. */

@@ -20,7 +20,13 @@ import {
   type TreeNode,
   visibleChildren,
 } from './file-tree.ts'
-import { genericWordIn, isWhollyGeneric, namesSeveralPeople, sharedWordOf } from './generic-name.ts'
+import {
+  genericWordIn,
+  isWhollyGeneric,
+  mayNamePerson,
+  namesSeveralPeople,
+  sharedWordOf,
+} from './generic-name.ts'
 import {
   cannotBeOpened,
   isScript,
@@ -37,7 +43,7 @@ export interface Item {
   readonly owner: Owner | null
   /** Why it gets no row, unless it has an owner. */
   readonly skipReason?: string
-  /** Who something without a script, such as `cy.pdf`, is named after. It counts in a gradebook, or if it cannot be opened. */
+  /** Who something without a script, such as `cy.pdf`, is named after. */
   readonly author?: Owner
   /** Whose row a backup or a handout becomes, if it may hold work that no other row has. */
   readonly extraOwner?: Owner
@@ -221,7 +227,7 @@ function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
     const children = visibleChildren(inside)
     if (children.some(isWork)) return false
     const students = children.filter((child) => filesIn(child).some(isWork))
-    if (students.every(({ name }) => isWhollyGeneric(name))) return false
+    if (!students.some(({ name }) => mayNamePerson(name))) return false
     sections.push(students.map(({ name }) => name.toLowerCase().replace(ATTEMPT_NUMBER, '')))
   }
   // Beside a download, a folder with one folder in it is a late student's.
@@ -262,7 +268,7 @@ function unwrapped(folder: FolderNode): FolderNode {
   return first && !second && isFolderNode(first) ? first : folder
 }
 
-function isClone({ children }: FolderNode): boolean {
+export function isClone({ children }: FolderNode): boolean {
   return children.some(({ name }) => name === '.git')
 }
 
@@ -306,7 +312,7 @@ function contentsOf(node: TreeNode): FolderNode | null {
   }
 }
 
-export function countOwners(items: readonly Item[]): number {
+function countOwners(items: readonly Item[]): number {
   return new Set(items.flatMap(({ owner }) => owner?.key ?? [])).size
 }
 

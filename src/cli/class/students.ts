@@ -1,20 +1,22 @@
-/** Divides the `grade` command's arguments among students, and says what it had to assume. */
+/** Divides the `grade` command's arguments among students, or stops if two students might share a mark. */
 import { existsSync } from 'node:fs'
-import { basename, dirname, join, resolve, sep } from 'node:path'
+import { basename, dirname, join, sep } from 'node:path'
 import { hasScriptName } from '../../formats/script-file.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Context } from '../context.ts'
+import { CliError } from '../errors.ts'
 import { readBytes } from '../input.ts'
 import { distinctPaths, expandPatterns, isWithin, pathKey, prefixOf } from '../paths.ts'
 import { holdsScript, type Submission, submissionOf } from '../submission.ts'
+import { mayBeSeveralPeoples } from './authors.ts'
 import { withoutNeedlessExtras } from './extras.ts'
 import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
-import { genericWordIn, isWhollyGeneric } from './generic-name.ts'
+import { genericWordIn } from './generic-name.ts'
 import { cannotBeOpened, type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
 import {
-  countOwners,
   hasSeveralStudents,
   type Item,
+  isClone,
   itemsOf,
   type OnNote,
   type Owner,
@@ -47,6 +49,8 @@ interface OrderedItem extends Item {
   readonly position: number
 }
 
+const MAX_LISTED_FILES = 4
+
 interface HandIn {
   readonly owner: Owner
   readonly items: OrderedItem[]
@@ -54,22 +58,18 @@ interface HandIn {
 
 /**
  * Returns each student once, in the order of the arguments. Files that get no row are named on standard error.
- * In a gradebook, a lone file without a script is a student's too.
+ * @throws a `CliError` if one student's files may be several students'.
  */
-export async function findStudents(
-  args: readonly string[],
-  context: Context,
-  { isGradebook = false } = {},
-): Promise<Student[]> {
+export async function findStudents(args: readonly string[], context: Context): Promise<Student[]> {
   const onNote: OnNote = (note) => context.stderr(`${showControls(note)}\n`)
   const onSkip: OnSkip = (path, reason) => onNote(`Skipped ${path}: ${reason}`)
-  const roots = rootsOf(args, isGradebook)
-  const found = withoutUnpackedCopies(itemsOfArguments(roots, onNote, isGradebook), onNote)
+  const roots = rootsOf(args)
+  const found = withoutUnpackedCopies(itemsOfArguments(roots, onNote), onNote)
   const items = withoutNeedlessExtras(found, roots)
   const handIns = new Map<string, HandIn>()
   for (const [position, item] of items.entries()) {
     const { node, unread, skipReason = '' } = item
-    const owner = rowOwnerOf(item, isGradebook)
+    const owner = rowOwnerOf(item)
     if (!owner) {
       onSkip(node.path, skipReason)
       continue
@@ -80,32 +80,34 @@ export async function findStudents(
     handIns.set(owner.key, handIn)
   }
   const students: Student[] = []
+  const mixed: (readonly string[])[] = []
   for (const handIn of handIns.values()) {
     const { submissions, unread, otherWork } = await filesOf(handIn, roots, context, onSkip)
-    const doubt = isGradebook && doubtAbout(handIn, submissions, roots, handIns.size === 1)
-    if (doubt) onNote(doubt)
     const { key, isLate, ...owner } = handIn.owner
     const isExtra = handIn.items.every((item) => !item.owner && item.extraOwner)
+    const paths = isExtra ? [] : mixedFilesOf(handIn, submissions, handIns.size === 1)
+    if (paths.length > 0) mixed.push(paths)
     const isFromDownload =
       owner.platform !== undefined && !handIn.items.some(({ node }) => roots.includes(node))
     students.push({ ...owner, isExtra, isFromDownload, submissions, unread, otherWork })
   }
+  if (mixed.length > 0) throw new CliError(describeMixed(mixed, students.length === 1))
   return students
 }
 
-function rowOwnerOf({ node, owner, extraOwner, author }: Item, isGradebook: boolean): Owner | null {
-  return owner ?? extraOwner ?? (author && (isGradebook || cannotBeOpened(node)) ? author : null)
+function rowOwnerOf({ owner, extraOwner, author }: Item): Owner | null {
+  return owner ?? extraOwner ?? author ?? null
 }
 
 /** Returns the arguments' trees, without repeats and without those that are graded as part of another's folder. */
-function rootsOf(args: readonly string[], isGradebook: boolean): TreeNode[] {
+function rootsOf(args: readonly string[]): TreeNode[] {
   const roots = distinctPaths(expandPatterns(args)).map(treeAt)
   const prefixes = new Map(roots.map((root) => [root, prefixOf(root.path)]))
   const covered = roots.filter(isFolderNode).flatMap((folder) => {
     const prefix = prefixOf(folder.path)
     const inside = roots.filter((root) => root !== folder && prefixes.get(root)?.startsWith(prefix))
     if (inside.length === 0) return []
-    const items = itemsOf(folder, () => {}, true).filter((item) => rowOwnerOf(item, isGradebook))
+    const items = itemsOf(folder, () => {}, true).filter(rowOwnerOf)
     const rows = items.flatMap(({ node, owner }) => {
       const { rows } = submissionsIn([node])
       // Several scripts in a folder such as `late` may be several students', so an argument that names them stays.
@@ -154,7 +156,7 @@ async function readNamedFile(path: string, context: Context): Promise<FoundSubmi
   }
 }
 
-function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradebook: boolean): Item[] {
+function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote): Item[] {
   // A lone folder or zip file with a name like Canvas's may be the whole class.
   const identities = identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
   const itemsOfRoot = (root: TreeNode): Item | Item[] => {
@@ -162,18 +164,20 @@ function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradeboo
     const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
     if (owner || !isContainer(root)) return whole
     const items = itemsOf(root, onNote, roots.length === 1)
-    // Even a class without any script has a row.
-    if (!isGradebook && countOwners(items) === 0) return whole
     if (roots.length === 1 || items.some(({ owner }) => owner?.platform)) return items
     // In `class/*`, the argument names the student better than a folder inside it does.
-    if (!hasSeveralStudents(items)) return items.map((item) => ({ ...item, owner: whole.owner }))
-    if (isGradebook)
-      onNote(
-        `Took ${root.path} for several students' work. If it is one student's, give only the folder around it.`,
-      )
-    return items
+    return isClass(items) ? items : items.map((item) => ({ ...item, owner: whole.owner }))
   }
   return roots.flatMap((root) => withoutNamedApart([itemsOfRoot(root)].flat(), root, roots))
+}
+
+/** A script with its helpers and versions is one student's work, although it has several items. */
+function isClass(items: readonly Item[]): boolean {
+  if (!hasSeveralStudents(items)) return false
+  const rows = items.flatMap(({ node, owner, extraOwner }) =>
+    owner || extraOwner ? submissionsIn([node]).rows : [],
+  )
+  return rows.some(({ text }) => text === undefined) || mayBeSeveralPeoples(rows)
 }
 
 /** Leaves out a folder's items whose scripts all get their rows through other arguments. */
@@ -231,37 +235,35 @@ function zipAround(path: string): string | undefined {
   return /^.*\.zip(?=[\\/].)/i.exec(path)?.[0]
 }
 
-/** Says what was assumed about a student whom no platform named, and what to do if that is wrong. */
-function doubtAbout(
+/** Returns the files that may be several students', although they would share a mark. A platform or a clone settles that. */
+function mixedFilesOf(
   { owner, items }: HandIn,
   submissions: readonly Submission[],
-  roots: readonly TreeNode[],
   isOnlyStudent: boolean,
-): string | null {
+): readonly string[] {
   // A hand-written name such as `lab_3_2701_ada.js` has the form of Canvas's, but with a tiny id.
-  if (owner.isCertain || (owner.id !== null && owner.id.length > 1)) return null
-  const nodes = items.map(({ node }) => node)
-  const folder = nodes.find(isContainer)
-  const scripts = submissions.flatMap(({ path, text }) => (text === undefined ? [] : path))
-  // A folder with `ada.js` and `bob.pdf` looks like one with a script and its report.
-  const files = isOnlyStudent && folder ? filesIn(folder).map(({ path }) => path) : []
-  if (mayBeSeveralPeoples(scripts) || mayBeSeveralPeoples(files))
-    return `Took ${folder?.path ?? scripts.join(', ')} for one student's work. ${remedyFor(folder, roots)}`
-  const [node] = nodes
-  if (!node || scripts.length > 0 || isFolderNode(node) || roots.includes(node)) return null
-  const lack = submissions.some(({ obstacle }) => obstacle) ? '' : ' without a script'
-  return `Took ${node.path} for the work of a student${lack}. If it is not, move it out of the folder.`
+  if (owner.isCertain || (owner.id !== null && owner.id.length > 1)) return []
+  if (items.some(({ node }) => isFolderNode(node) && isClone(node))) return []
+  const scripts = submissions.filter(({ text }) => text !== undefined)
+  if (mayBeSeveralPeoples(scripts)) return scripts.map(({ path }) => path)
+  if (!isOnlyStudent) return []
+  // The only folder may be the whole class, in which `bob.pdf` is no report on `ada.js`.
+  const others = items
+    .flatMap(({ node }) => filesIn(node))
+    .filter(({ path }) => !scripts.some((one) => isWithin(one.path, path)))
+  const files = [...scripts, ...others]
+  return mayBeSeveralPeoples(files) ? files.map(({ path }) => path) : []
 }
 
-/** Files that differ first in a name such as `old.zip` or `draft` are versions of one person's work. */
-function mayBeSeveralPeoples(paths: readonly string[]): boolean {
-  const parts = [...new Set(paths)].map((path) => resolve(path).split(sep))
-  const fork = parts[0]?.findIndex((name, depth) => parts.some((other) => other[depth] !== name)) ?? 0
-  return parts.filter((names) => !isWhollyGeneric(names[fork] ?? '')).length > 1
-}
-
-function remedyFor(folder: TreeNode | undefined, roots: readonly TreeNode[]): string {
-  if (!folder || roots.includes(folder)) return 'If not, grade the files one at a time.'
-  const remedy = zipAround(folder.path) ? 'unpack the zip file, and give that path' : 'give that path'
-  return `If it holds several students, ${remedy} instead.`
+function describeMixed(mixed: readonly (readonly string[])[], isOnlyStudent: boolean): string {
+  const lines = mixed.map((paths) => {
+    const more = paths.length > MAX_LISTED_FILES ? ` and ${paths.length - MAX_LISTED_FILES} more` : ''
+    return showControls(`  ${paths.slice(0, MAX_LISTED_FILES).join(', ')}${more}`)
+  })
+  return [
+    "Cannot tell whether the files on each line are one student's work or several students':",
+    ...lines,
+    `If they are several students', give the folder that holds them as ${isOnlyStudent ? 'the' : 'another'} argument. If it is in a zip file, unpack that first.`,
+    "If they are one student's, keep the script that counts, and move the rest into a folder called old beside it.",
+  ].join('\n')
 }

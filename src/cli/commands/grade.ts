@@ -90,7 +90,7 @@ async function grade(paths: readonly string[], options: Options, context: Contex
   const matchSheet = await openSheet(paths, options, context)
   const isGradebook = options.csv === true || matchSheet !== null
   const { findStudents } = await import('../class/students.ts')
-  const students = await findStudents(paths, context, { isGradebook })
+  const students = await findStudents(paths, context)
   const printSheet = matchSheet?.(students)
   if (options.failures !== undefined) prepareFailureFolder(options.failures)
   const graded = await withProgress(context, (onProgress) =>

@@ -171,12 +171,15 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
 describe.each(['jplag.jar', 'marks.xlsb', 'lab3.imscc', 'results.jplag', 'Week 3.notebook'])('%s', (name) => {
   const other = { [name]: zipOf({ 'files/gossip.js': own('c') }) }
 
-  test('is skipped beside the students, although it is a zip file with a script inside', async () => {
-    const { stdout, stderr, code } = await gradeInPlace(['--json', folderWith({ ...TWO, ...other })])
-    expect(JSON.parse(stdout).scripts.map(({ student }) => student)).toEqual(['a', 'b'])
-    expect(stderr).toContain(`${name}: it is not a script.`)
-    expect(code).toBe(0)
-  })
+  test.each(['--csv', '--json'] as const)(
+    'is not opened with %s, although it is a zip file with a script inside',
+    async (flag) => {
+      expect(await rowsOf({ ...TWO, ...other }, flag)).toEqual([
+        expect.stringMatching(/^a 9, b 9, [^,]+ -$/),
+        1,
+      ])
+    },
+  )
 
   test.each(['--csv', '--json'] as const)('is skipped beside a download with %s', async (flag) => {
     const download = {

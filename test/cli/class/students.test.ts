@@ -25,7 +25,6 @@ const CONTENTS: Files = {
   'handout.zip': zipOf({ 'task.pdf': '%PDF' }),
   'gus.zip': zipOf({ 'report.pdf': '%PDF' }),
   'ed.zip': 'PK',
-  'two.zip': zipOf({ 'ada.js': SOUND, 'bob.js': SOUND }),
   'real.test.js': "test('it merges', () => {})",
 }
 
@@ -40,7 +39,7 @@ const renamed = (files: Files, rename: (name: string) => string): Files =>
 
 /** Returns for each student the number of scripts, or the cause of having none. */
 async function studentsIn(...args: string[]): Promise<[string, number | string][]> {
-  const students = await findStudents(args, { stderr() {} }, { isGradebook: true })
+  const students = await findStudents(args, { stderr() {} })
   return students.map(({ name, id, submissions }) => [
     labelOf(name, id),
     submissions[0].problem ?? submissions.length,
@@ -218,10 +217,6 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
   'a folder without a script beside one script': [['w/ada.js', 'w/bob/a.pdf'], { ada: 1, bob: NO_SCRIPT }],
   'a backup among the students': [['ada.js', 'backup.zip', 'bob/g.js'], { ada: 1, bob: 1 }],
   'a zip file beside a skeleton': [['ada.zip', 'gossip.js'], { ada: 1, gossip: 1 }],
-  'zip files beside a skeleton of two files': [
-    ['ada.js', 'bob.js', 'dl.zip', 'two.zip'],
-    { ada: 1, bob: 1, dl: 2, two: 2 },
-  ],
   'a zip file in a repository with tests': [
     ['.gitignore', 'ada.zip', 'tests/check.js'],
     { ada: 1, tests: 1 },
@@ -235,7 +230,7 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
     { ada: 1, bob: 1, di: UNPACK, ed: DAMAGED, fay: NO_SCRIPT, gus: NO_SCRIPT },
   ],
   'a script with pictures and an archive, whatever their names': [
-    ['ada/g.js', 'ada/Bilder/a.png', 'ada/handout.zip', 'ada/gus.zip'],
+    ['ada/gossip.js', 'ada/Bilder/a.png', 'ada/handout.zip', 'ada/gus.zip'],
     { ada: 1 },
   ],
   'a 7z file beside one script': [['w/ada.js', 'w/di.7z', 'w/old.7z'], { ada: 1, di: UNPACK, old: UNPACK }],
@@ -368,23 +363,27 @@ submission_2:
   expect(await namesWith(`${metadata}[`)).toEqual(['submission_1', 'submission_2', 'submission_3'])
 })
 
-test.each([
-  [['ada.js', 'bob.pdf'], 0],
-  [['ada.pdf', 'bob.pdf'], 1],
-])('of %j, each has a row in the CSV, and only the first in the JSON', async (names, code) => {
-  const args = ['grade', '--tests', 'join', folderWith(filled(names))]
-  const csv = await cliWithoutFigures([...args, '--csv'])
-  expect(csv.stdout.split('\n').slice(1)).toEqual([
-    expect.stringMatching(/^ada,/),
-    expect.stringMatching(
-      /^bob,.*,,,not graded: no readable script,"Not graded\. No script was handed in, only bob\.pdf\."$/,
-    ),
-  ])
-  expect(csv.code).toBe(1)
-  const json = await cliWithoutFigures([...args, '--json'])
-  expect(JSON.parse(json.stdout).scripts.map(({ file }) => basename(file))).toEqual([names[0]])
-  expect(json.code).toBe(code)
-})
+test.each([[['ada.js', 'bob.pdf']], [['ada.pdf', 'bob.pdf']]])(
+  'of %j, each has a row in every output',
+  async (names) => {
+    const args = ['grade', '--tests', 'join', folderWith(filled(names))]
+    const csv = await cliWithoutFigures([...args, '--csv'])
+    expect(csv.stdout.split('\n').slice(1)).toEqual([
+      expect.stringMatching(/^ada,/),
+      expect.stringMatching(
+        /^bob,.*,,,not graded: no readable script,"Not graded\. No script was handed in, only bob\.pdf\."$/,
+      ),
+    ])
+    expect(csv.code).toBe(1)
+    const json = await cliWithoutFigures([...args, '--json'])
+    expect(JSON.parse(json.stdout).scripts.map(({ file }) => basename(file))).toEqual(names)
+    expect(JSON.parse(json.stdout).scripts[1].reason).toMatch(/^Not graded\./)
+    expect(json.code).toBe(1)
+    const table = await cliWithoutFigures(args)
+    expect(table.stdout).toMatch(/bob\.pdf +bob +- .*not graded: no readable script/)
+    expect(table.stderr).toContain('move it out of the folder')
+  },
+)
 
 describe('standard error', () => {
   const different = (...names: string[]): Files =>
@@ -392,44 +391,14 @@ describe('standard error', () => {
 
   async function notesAbout(...paths: string[]): Promise<string> {
     let notes = ''
-    await findStudents(paths, { stderr: (text) => (notes += text) }, { isGradebook: true })
+    await findStudents(paths, { stderr: (text) => (notes += text) })
     return notes
   }
 
-  test('says what to type if a student may be a section', async () => {
-    const folder = folderWith(different('A/ada.js', 'A/bob.js', 'B/cy.js'))
-    const section = join(folder, 'A')
-    expect(await notesAbout(folder)).toBe(
-      `Took ${section} for one student's work. If it holds several students, give that path instead.\n`,
-    )
-    expect(Object.fromEntries(await studentsIn(section))).toEqual({ ada: 1, bob: 1 })
-  })
-
-  test('says if an argument was taken for several students, even if every argument was', async () => {
-    const folder = folderWith(different('A/gossip.js', 'A/util.js', 'B/gossip.js', 'B/util.js'))
-    expect(await notesAbout(join(folder, 'A'), join(folder, 'B'))).toMatch(
-      /A for several students' work.*\n.*B for several/,
-    )
-  })
-
   test.each([
-    [{ 'ada/old.zip': SOUND_ZIP }, /^$/],
-    [{ 'ada/old.zip': SOUND_ZIP, 'bob/g.js': SOUND }, /^$/],
-    [{ 'ada/cy.zip': SOUND_ZIP, 'bob/g.js': SOUND }, /ada for one student's/],
-  ])('doubts a zip file beside a script only if it may be someone else’s (%#)', async (files, note) => {
-    expect(await notesAbout(folderWith({ ...different('ada/g.js'), ...files }))).toMatch(note)
-  })
-
-  test.each([
-    [['class/ada.js', 'class/bob.js', 'solution.js'], /class for one student's.*unpack the zip file/],
-    [['class/ada.js', 'class/bob.pdf'], /class for one student's/],
-    [['lab_3_2701_ada.js', 'lab_3_2702_bob.js', 'hw_1_2703_cy.js'], /ada\.js, .*bob\.js for one student's/],
     [['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js'], /for sections/],
-    [['ada.js', 'bob.js', 'cy.pdf'], /^Took .*cy\.pdf for the work of a student without a script.*move it/],
-    [['ada.js', 'bob.js', 'cy.rar'], /^Took .*cy\.rar for the work of a student\. If/],
     [['ada/g.js', 'bob/g.js', 'img/a.png'], /^Skipped .*img: its name is not a student's.*rename it/],
     [['ada/draft/g.js', 'ada/final/g.js', 'bob/g.js'], /^$/],
-    [['A/code/ada.js', 'A/code/bob.js', 'B/code/cy.js'], /A for one student's/],
     [['ada_11_101_a.js', 'ada_LATE_11_102_b.js'], /^$/],
     [['ada_11_101_a.js', 'ada_11_102_b.js', 'bob_12_103_a.js'], /^$/],
     [['Ada_1_assignsubmission_file/a.js', 'Ada_1_assignsubmission_file/b.js'], /^$/],

@@ -116,17 +116,17 @@ test('a script that has two rows is not called a copy of itself', async () => {
   const root = folderWith({
     'ada/g.js': scriptThat('passes 3'),
     'bob/g.js': scriptThat('passes 3'),
-    'late/cy.js': scriptThat('passes 9'),
-    'late/di.js': scriptThat('passes 4'),
+    'cy/draft.js': scriptThat('passes 4'),
+    'cy/final.js': scriptThat('passes 9'),
   })
-  const { stdout } = await gradeInPlace(['--json', root, join(root, 'late/cy.js')])
+  const { stdout } = await gradeInPlace(['--json', root, join(root, 'cy/final.js')])
   const copies = JSON.parse(stdout).scripts.map((row) => [basename(row.file), row.identicalTo])
   expect(copies).toEqual([
     ['g.js', ['bob']],
     ['g.js', ['ada']],
-    ['cy.js', []],
-    ['di.js', []],
-    ['cy.js', []],
+    ['draft.js', []],
+    ['final.js', []],
+    ['final.js', []],
   ])
 })
 

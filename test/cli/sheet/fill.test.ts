@@ -169,7 +169,7 @@ test('the start of a heading does not end inside a number', async () => {
   expect(text).toBe(sheet.replace('12,,', '12,,9'))
 })
 
-test.each(['EX', '8.5', '0'])(
+test.each(['EX', '8.5', '0', 'B+', 'excused', 'Necesita calificación'])(
   'the mark %s stays, and its row is named with the tests’ mark',
   async (mark) => {
     const sheet = CANVAS.replace('8.00,,', `8.00,${mark},`).replace('7.00,,', '7.00,9.00,')
