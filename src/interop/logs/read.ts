@@ -12,7 +12,7 @@ import { isLoggedBelief, type LoggedSystem, type LogLine } from '../../sim/trace
 import { LogError, type LogLimits, type LogRefusal, PAGE_LIMITS, skippedFiles } from './errors.ts'
 import { bestQuotes, type Quote } from './findings/quotes.ts'
 import { attribute, type LogEvent } from './members/attribute.ts'
-import type { NamedWriter } from './members/identify.ts'
+import { type NamedWriter, namesInFileName } from './members/identify.ts'
 import { withOwnRefutations } from './members/own-refutations.ts'
 import { withoutFalsePauses } from './parsing/cassandra-pauses.ts'
 import { isFact } from './parsing/messages.ts'
@@ -24,6 +24,7 @@ import { createKeyMasker } from './text/credentials.ts'
 import { createEntryReader, type Entry, isLogLine } from './text/entries.ts'
 import { isStream, writersOfStreams } from './text/labels.ts'
 import { detach, type LogFile, MAX_STORED_LINE_LENGTH, readLines, storedLine } from './text/lines.ts'
+import { createRedactor } from './text/redact.ts'
 import { createActivityReader, type Stamp } from './time/activity.ts'
 import type { ClockStep } from './time/clock-steps.ts'
 import { type DatedFile, type UndecidedDates, withDateOrder } from './time/date-order.ts'
@@ -95,7 +96,8 @@ export async function readLogs(
   const totalBytes = files.reduce((sum, { size }) => sum + size, 0)
   const members = new Set<string>()
   const reconnected = new Set<string>()
-  const intern = createInterner()
+  const knownNames = new Map<string, string>()
+  const intern = createInterner(knownNames)
   const summaries: FileSummary[] = []
   const dated: (Omit<DatedFile, 'others'> & { readonly name: string })[] = []
   const untimed: Logs['untimed'][number][] = []
@@ -240,7 +242,7 @@ export async function readLogs(
   const edges = summaries.flatMap(({ name }, index) =>
     (ordered[index] as DatedFile).edges.map((edge) => ({ ...withWriter(edge), file: name })),
   )
-  const value = {
+  const whole = {
     files: summaries.map((summary, index) => ({ ...summary, clockStep: attributed[index]?.clockStep })),
     events,
     edges,
@@ -251,6 +253,7 @@ export async function readLogs(
     unorderedLine: attributed.find(({ unordered }) => unordered)?.unordered,
     untimed,
   }
+  const value = redacted(whole, knownNames.keys())
   // A healthy Redis node also logs that the cluster is ok, so that alone is nothing to report.
   if (events.some(({ kind }) => kind !== 'cluster-up')) return { ok: true, value }
   const lines = summaries.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
@@ -258,6 +261,34 @@ export async function readLogs(
   if (lines > 0) return { ok: false, error: { code: 'no-times', lines } }
   const error = { code: 'no-events', system, skipped: skippedFiles(summaries) } as const
   return { ok: false, error, quotes: bestQuotes(value.others) }
+}
+
+/** Every line that is shown, printed or saved passes through here. It comes last, because it needs all the names. */
+function redacted(logs: Logs, names: Iterable<string>): Logs {
+  const { events, others, untimed, undecidedDates, unorderedLine } = logs
+  const labels = [...events.map(({ observer }) => observer), ...others.map(({ label }) => label)]
+  const ofFiles = logs.files.flatMap(({ name }) => namesInFileName(name))
+  const redact = createRedactor(new Set([...names, ...ofFiles, ...labels.flatMap((label) => label ?? [])]))
+  // The events of one line share its object, by which the reports tell that it is one line.
+  const done = new Map<LogLine, LogLine>()
+  function redactedLine(line: LogLine): LogLine {
+    const text = redact(line.text)
+    if (text === line.text) return line
+    if (!done.has(line)) done.set(line, { ...line, text })
+    return done.get(line) as LogLine
+  }
+  function withLine<T extends { readonly line: LogLine }>(item: T): T {
+    const line = redactedLine(item.line)
+    return line === item.line ? item : { ...item, line }
+  }
+  return {
+    ...logs,
+    events: events.map(withLine),
+    others: others.map(withLine),
+    untimed: untimed.map(withLine),
+    undecidedDates: undecidedDates && withLine(undecidedDates),
+    unorderedLine: unorderedLine && redactedLine(unorderedLine),
+  }
 }
 
 /** Numbers a repeated name, since every host's file may be called consul.log. */
@@ -268,8 +299,7 @@ function uniqueName(name: string, taken: readonly FileSummary[]): string {
   return unique
 }
 
-function createInterner(): (text?: string) => string | undefined {
-  const known = new Map<string, string>()
+function createInterner(known: Map<string, string>): (text?: string) => string | undefined {
   return (text) => {
     if (text === undefined) return undefined
     if (!known.has(text)) {

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { writeIncident } from '../../../src/formats/incident.ts'
 import { buildIncident, correctIncident } from '../../../src/interop/logs/incident.ts'
+import { maskCredentials } from '../../../src/interop/logs/text/credentials.ts'
 import { logsOf } from '../../interop/logs/support.ts'
 import { cli } from '../../support/cli.ts'
 
@@ -84,6 +85,12 @@ test.each([
   'saw «eyJhbGciOiJub25lIn0.eyJzdWIiOiJib2IifQ.c2ln» again',
   `keyring: installed «${'Ab1/'.repeat(10)}Abc=» on cedar`,
   String.raw`read -----BEGIN EC PRIVATE KEY-----«\nbWFkZS11cA==\n»-----END EC PRIVATE KEY-----`,
+  'sent AUTH «cluster»',
+  'sent HELLO 3 AUTH «default 123» SETNAME app',
+  'ran ACL SETUSER bob on >«cluster» <«gossip» ~* +@all',
+  'loaded user bob on >«cluster» ~*',
+  '登录失败，密码：«芝麻开门»，口令是«123»，密钥=«cluster» 令牌 «gossip»',
+  '{"密码":"«芝麻开门»","用户":"bob"}',
   // Nothing in these is secret.
   'node 6f1c7e1a-52b4-4c1e-9d3a-0a1b2c3d4e5f at akka://shop@10.0.0.2:2551 is 07c37dfeb235213a872192d90877d0cd55635b91',
   'seeds akka://shop@10.0.0.2:2551,akka://shop@10.0.0.3:2551 and akka://shop@web-1:2551/user/a@b',
@@ -91,11 +98,55 @@ test.each([
   'seeds akka://shop@[::1]:2551,akka://shop@[::2]:2551',
   'GET http://web-1:8500/v1/users/bob@example.com key=service/web num_tokens=256',
   'Failed password for root from 10.0.0.7 port 22, basic authentication, invalid token: not found',
+  'AUTH failed，密码错误',
   'auth: Failover auth granted to token-service-7d9f8b6c5d-x2x9z, bypass=1 encrypt=true',
   'cannot read /var/lib/cassandra/data/system/local-7ad54392bcdd35a684174e047860b377/nb-1-big-Data.db',
-])('quotes %s', async (marked) => {
-  const [text] = await quoted(PREFIX + marked.replace(/[«»]/g, ''))
-  expect(text).toBe(PREFIX + marked.replace(/«.*?»/g, '***'))
+])('masks %s', async (marked) => {
+  const line = PREFIX + marked.replace(/[«»]/g, '')
+  expect(maskCredentials(line)).toBe(PREFIX + marked.replace(/«.*?»/g, '***'))
+  const [text] = await quoted(line)
+  for (const [, secret] of marked.matchAll(/«(.*?)»/g)) expect(text).not.toContain(secret)
+})
+
+/** No name or shape gives these away. */
+test.each([
+  ['login bob hunter2 failed', 'login *** failed'],
+  ['rejected correct horse battery staple', 'rejected ***'],
+  ['sent 6f1c7e1a-52b4-4c1e-9d3a-0a1b2c3d4e5f to cedar', 'sent *** to cedar'],
+  [`sent ${'0a'.repeat(20)}, retrying in 30s`, 'sent ***, retrying in 30s'],
+  ['code 482193 was refused 3 times', 'code *** was refused 3 times'],
+  ['tried Admin@123 and Redis#1 and Cluster2026 and Password!', 'tried *** and *** and *** and ***'],
+  ['tried admin:12345 on 10.0.0.9:6379', 'tried admin:*** on 10.0.0.9:6379'],
+  ['tried x7(k;12)=b/9 again', 'tried *** again'],
+  ['contraseña=ñandú пароль: тайна', '***: ***'],
+  ['{"msg":"slow query","dsn":"Zq81-x","port":5432}', '{"msg":"slow query","***":"***","port":5432}'],
+  ['连接数据库失败，使用hunter2重试', '连接数据库失败，使用***重试'],
+])('hides what it does not recognise in: %s', async (text, shown) => {
+  expect(await quoted(PREFIX + text)).toEqual([PREFIX + shown])
+})
+
+test.each([
+  'Mar  4 09:09:55 cedar kernel: [812345.123456] Out of memory: Killed process 81234 (consul)',
+  'Mar  4 09:09:55 cedar kernel: nf_conntrack: table full, dropping packet',
+  'Mar  4 09:09:55 cedar systemd[1]: consul.service: Main process exited, code=killed, status=9/KILL',
+  'Mar  4 09:09:55 cedar kernel: watchdog: BUG: soft lockup - CPU#3 stuck for 23s',
+  `${PREFIX}java.lang.OutOfMemoryError: Java heap space`,
+  `${PREFIX}dial tcp db.example:5432: connect: no route to host`,
+  `${PREFIX}write /var/lib/consul/raft/raft.db: no space left on device`,
+  `${PREFIX}ConcurrentMarkSweep GC in 8300ms. CMS Old Gen: 4100200300 -> 4000100200`,
+])('keeps the whole of: %s', async (line) => {
+  expect(await quoted(line)).toEqual([line])
+})
+
+test('an unknown word in a membership line is in no report, question or saved incident', async () => {
+  const line = `{"@message":"serf: EventMemberFailed: cedar 10.0.0.3","@timestamp":"2026-03-04T09:10:00Z","sso":"hunter2"}`
+  const saved = writeIncident(buildIncident(await logsOf(line)).incident).value
+  const finding = await cli('logs -', { stdin: `${PREFIX}memberlist: handler queue full hunter2` })
+  const question = await cli('logs -', { stdin: `${FAILED.replace(' [', ' CST [')} hunter2` })
+  expect(saved).toContain('EventMemberFailed: cedar 10.0.0.3')
+  expect(finding.stdout).toContain('handler queue full ***')
+  expect(question.stderr).toContain('cedar 10.0.0.3 ***')
+  expect(saved + finding.stdout + question.stderr).not.toContain('hunter2')
 })
 
 test('a masked JSON record keeps its time', async () => {

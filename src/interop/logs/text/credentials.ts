@@ -1,6 +1,6 @@
-/** Masks the credentials in a log line. Names, addresses, node ids and UUIDs stay, because an incident is read by them. */
+/** Masks the credentials that a name or a shape gives away. redact.ts would keep one that is a common word or a number. */
 
-const MASK = '***'
+export const MASK = '***'
 
 /** The end of a name whose value is secret. `token` is singular, because Cassandra's and Loki's `tokens` are ring positions. */
 const SECRET_NAME = [
@@ -10,6 +10,9 @@ const SECRET_NAME = [
   'token|jwt|(?<![a-z])auth(?!:)|(?:master|basic)auth|(?<![a-z])psk|initial_management|signature|session[_-]?id',
   'encrypt|(?:api|access|account|app|auth|client|encrypt(?:ion)?|gossip|hmac|licen[cs]e|master|private|routing|secret|service|shared|signing|ssh|tls|unseal)[_. -]?keys?(?:[_-]?(?:id|data|base))?',
 ].join('|')
+
+const CHINESE_NAME = /密码|密碼|口令|密钥|秘钥|密鑰|金鑰|私钥|令牌|凭证|凭据/.source
+const CHINESE_ASSIGN = /[=:：是为]+/.source
 
 /** A quote, which is escaped once for each JSON or logfmt string that the line is nested in. */
 const QUOTE = String.raw`\\{0,7}["']`
@@ -52,6 +55,10 @@ const PATTERNS = [
   `(?<before>^[\\w.-]*?(?:${SECRET_NAME}): +)${NO_SECRET}[^"'].*`,
   `(?<before>(?:${SECRET_NAME})${ASSIGN})${NO_SECRET}${VALUE}`,
   String.raw`(?<before>(?<![\w-])--?[\w.-]{0,64}?(?:${SECRET_NAME})(?: +|${QUOTE}, ?(?=${QUOTE})))(?!(?:${QUOTE})?-)${VALUE}`,
+  // A Chinese name needs no space or sign before its value.
+  String.raw`(?<before>(?:${CHINESE_NAME})(?:(?:${QUOTE})?\s*${CHINESE_ASSIGN}\s*|\s*(?=[!-~])(?![,;)"'])))(?:${QUOTED}|[^\s，。；"]+)`,
+  // The rules of Redis's ACL that add or remove a password.
+  String.raw`(?<before>[\s"'][<>](?<=(?:\bsetuser\b|\buser \S{1,64} o(?:n|ff)\b).{0,300}))[^\s"]+`,
   // Redis's settings, SQL and CQL, and XML.
   String.raw`(?<before>\b(?:requirepass|masterauth) +|\b(?:password|secret|token|identified by) +(?=${QUOTE}))${VALUE}`,
   String.raw`(?<before><[\w.-]{0,64}?(?:${SECRET_NAME})>)[^<]+(?=</)`,
@@ -64,6 +71,8 @@ const CASE_SENSITIVE_PATTERNS = [
   // An environment variable. In lower case, a key is usually a cache's or a KV store's.
   `(?<before>_KEY${ASSIGN})${NO_SECRET}${VALUE}`,
   `(?<before>"(?:AUTH|auth)"(?: "[^"]*"(?= "))? )${QUOTED}`, // Redis's MONITOR
+  // Redis's AUTH, also inside HELLO and MIGRATE, with or without a user. Its error messages are about no password.
+  String.raw`(?<before>(?:\bAUTH2?|\b(?:hello|HELLO) \d auth) +)(?!(?:failed|command|error|called|required|<password>)(?!\w))[^\s"]+(?: [^\s"]+)?`,
   String.raw`(?<before>\b(?:mysql|mariadb)\w*\b.{0,300}? -p)${VALUE}`,
 ]
 const RULES = [
@@ -86,7 +95,7 @@ const TOKENS = new RegExp(
 
 /** A fast test that most membership lines fail. Every match of `RULES` contains one of these. */
 const HINT =
-  /pass|pw|psk|initial_man|%40|secret|cred|token|jwt|auth|sig|session|encrypt|key|cookie|bearer|basic|identified|:(?!\/\/)\S{1,256}@|http|hooks|telegram|curl|-cli|cqlsh|login|nodetool|mysql|mariadb/i
+  /pass|pw|psk|initial_man|%40|secret|cred|token|jwt|auth|sig|session|encrypt|key|cookie|bearer|basic|identified|:(?!\/\/)\S{1,256}@|http|hooks|telegram|curl|-cli|cqlsh|login|nodetool|mysql|mariadb|setuser|user \S+ o[nf]|[密秘私金口令凭]/i
 
 export function maskCredentials(line: string): string {
   const text = line.replace(TOKENS, MASK)

@@ -20,8 +20,8 @@ export const MAX_STORED_LINE_LENGTH = 1000
 export const detach = (text: string): string => ` ${text}`.slice(1)
 
 /**
- * Copies a line for keeping, with its credentials masked. Every line that is shown, printed or saved comes from here. A
- * long one is cut, though not inside a surrogate pair, and ends in an ellipsis.
+ * Copies a line for keeping, with its credentials masked. A long one is cut, though not inside a surrogate pair, and
+ * ends in an ellipsis.
  */
 export function storedLine(whole: string): string {
   // A credential that the cut divides may be recognisable only by its end.

@@ -3,6 +3,7 @@ import { outagesOf } from '../../../../src/interop/logs/findings/outages.ts'
 import { occasionOf, quotesAround } from '../../../../src/interop/logs/findings/quotes.ts'
 import { buildIncident } from '../../../../src/interop/logs/incident.ts'
 import { MAX_OTHER_LINES } from '../../../../src/interop/logs/parsing/other-lines.ts'
+import { storedLine } from '../../../../src/interop/logs/text/lines.ts'
 import { slowTest } from '../../../support/cases.ts'
 import { logsOf } from '../support.ts'
 
@@ -87,9 +88,9 @@ test('a line does not take its time from beyond a heading', async () => {
 })
 
 test.each([
-  ['Hi team, logs below', (line) => `${line}\n\n### web1\n${FAILED}`],
-  ['My guess: the firewall', (line) => ['```text', FAILED, '```', line].join('\n')],
-  ['I blame the firewall.', (line) => `${FAILED}\n${line}\n\nweb3:\n`],
+  ['Here are the logs', (line) => `${line}\n\n### web1\n${FAILED}`],
+  ['Likely cause: the firewall', (line) => ['```text', FAILED, '```', line].join('\n')],
+  ['I suspect the firewall.', (line) => `${FAILED}\n${line}\n\nweb3:\n`],
   ['panic: lost', (line) => `web1:\n${FAILED}web2:\n${line}`],
   ['[812345.123456] Out of memory', (line) => ({ 'web1.log': FAILED, 'kern.log': line })],
 ])('"%s" is quoted as having no time', async (text, inputWith) => {
@@ -100,8 +101,9 @@ test.each([
 })
 
 test.each(['', 'x'])('a long line ends in a whole character and an ellipsis (%#)', async (padding) => {
-  const [{ text }] = quotesOf(await logsOf(at(-1, padding + '💥'.repeat(600)) + FAILED))
-  expect(text).toMatch(/💥…$/)
+  const long = at(-1, padding + '💥'.repeat(600))
+  expect(storedLine(long)).toMatch(/💥…$/)
+  expect(quotesOf(await logsOf(long + FAILED))[0].text).toMatch(/Z \*{3}…$/)
 })
 
 const KILLED = 'Jun  3 10:00:00 web2 kernel: Out of memory: Killed process 812 (consul)\n'
