@@ -61,7 +61,8 @@ export function createHostNames(logs: Logs, corrections: Pick<Corrections, 'pool
 function hostsOf(logs: Logs, corrections: Corrections): Host[] {
   const { incident, summary } = buildIncident(logs, corrections)
   const redisNames = redisHostNames(logs.writers)
-  return [...groupBy(logs.events, hostIdOf)].map(([id, events]) => {
+  const withEvents = groupBy(logs.events, hostIdOf)
+  const logging = [...withEvents].map(([id, events]) => {
     const host = summary.hosts.find((one) => one.id === id)
     const member = host && incident.members[host.member]
     const name =
@@ -72,6 +73,8 @@ function hostsOf(logs: Logs, corrections: Corrections): Host[] {
       files: [...new Set(events.map(({ line }) => line.file))],
     }
   })
+  const quoted = summary.zoneless.filter(({ id }) => !withEvents.has(id) && !ZONE_NAMES.includes(id))
+  return [...logging, ...quoted.map((host) => ({ ...host, names: [] }))]
 }
 
 /** A path as it is, without `.gz`, and without its extension. */

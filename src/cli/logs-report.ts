@@ -15,11 +15,12 @@ import { redisHostNames } from '../interop/logs/members/identify.ts'
 import { unmatchedHosts } from '../interop/logs/members/unmatched.ts'
 import { LOG_SYSTEMS, poolName } from '../interop/logs/parsing/systems.ts'
 import type { Logs } from '../interop/logs/read.ts'
-import { isoOf, lacks, type TimePart } from '../interop/logs/time/time.ts'
+import { isoOf, lacks } from '../interop/logs/time/time.ts'
 import { enLogFindings } from '../locales/en/log-findings.ts'
 import { enLogs } from '../locales/en/logs.ts'
 import { createFormat } from '../locales/format.ts'
 import { type Incident, isLoggedBelief, type LoggedEvent } from '../sim/trace/incident.ts'
+import type { HostNames } from './log-hosts.ts'
 import { alignColumns } from './output.ts'
 
 interface Result extends Diagnosis {
@@ -28,6 +29,7 @@ interface Result extends Diagnosis {
   readonly incident: Incident
   readonly summary: Summary
   readonly otherLines: readonly PlacedLine[]
+  readonly hostNames: HostNames
 }
 
 const format = createFormat('en')
@@ -127,6 +129,8 @@ export function reportOf(result: Result): object {
     skippedFiles: skippedFiles(logs.files),
     advice: describe.advice(findings),
     assumedDateOrder: summary.assumedDateOrder,
+    times: incident.unzoned ? 'as-logged' : 'utc',
+    zonesNeeded: zonesNeeded(result),
   }
 }
 
@@ -140,6 +144,7 @@ const ASSUMED = {
   year: 'no year (taken from other lines, or 2000 in --json)',
   zone: 'no time zone (read as UTC)',
 }
+const UNZONED = { zone: 'no time zone (taken to be in the same one)' }
 
 function listed(lines: readonly string[], maximum: number, indent: string): string[] {
   const more = lines.length > maximum ? [`… and ${format.number(lines.length - maximum)} more`] : []
@@ -184,10 +189,26 @@ function outageQuotesOf({ outages }: Result, describe: Describer, quote: Quoter)
     })
 }
 
-/** Whether no line gives that part of its time, and the user has not either. */
-const isMissingEverywhere = ({ logs, summary }: Result, part: TimePart): boolean =>
-  logs.events.every(({ missing }) => lacks(missing, part)) &&
-  summary.hosts.every(({ missing }) => missing.includes(part))
+/** Whether neither a line nor the user gives the year. */
+const hasNoYear = ({ logs, summary }: Result): boolean =>
+  logs.events.every(({ missing }) => lacks(missing, 'year')) &&
+  summary.hosts.every(({ missing }) => missing.includes('year'))
+
+/** The hosts whose zone is still needed to quote some lines. */
+function zonesNeeded({ summary, corrections, otherLines, hostNames }: Result): string[] {
+  if (otherLines.every(({ offsetMs }) => offsetMs !== null)) return []
+  return summary.zoneless.flatMap(({ id }) => (corrections.zones?.has(id) ? [] : hostNames.shortest(id)))
+}
+
+function zoneNote(result: Result): string[] {
+  const line = result.otherLines.find(({ offsetMs }) => offsetMs === null)?.other.line
+  if (line === undefined) return []
+  const names = zonesNeeded(result)
+  const each = names.length > 1 ? ` Do the same for ${messages.logFindings.names(names.slice(1))}.` : ''
+  return [
+    `Lines such as ${line.file}:${line.number} are not quoted, because their hour depends on an unknown time zone. Add --zone "${names[0]}=OFFSET".${each}`,
+  ]
+}
 
 function headerOf(result: Result): string[] {
   const { incident, summary } = result
@@ -207,9 +228,8 @@ function headerOf(result: Result): string[] {
   const untimed = files.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const skipped = skippedFiles(files)
   // What no line gives is left out, since the reader only fills it with a placeholder.
-  const start = incident.undated ? 11 : isMissingEverywhere(result, 'year') ? 5 : 0
-  const spell = (timeMs: number): string =>
-    isoOf(timeMs).slice(start, isMissingEverywhere(result, 'zone') ? -1 : undefined)
+  const start = incident.undated ? 11 : hasNoYear(result) ? 5 : 0
+  const spell = (timeMs: number): string => isoOf(timeMs).slice(start, incident.unzoned ? -1 : undefined)
   const notes = [
     ...(skipped.length > 0 ? [messages.logFindings.skipped(skipped)] : []),
     ...pools
@@ -234,12 +254,13 @@ function headerOf(result: Result): string[] {
           `No line shows whether dates put the ${assumedDateOrder === 'year-first' ? 'year, the ' : ''}day or the month first, so ${assumedDateOrder.replace('-', ' ')} was assumed. If that is wrong, add --dates ${assumedDateOrder === 'day-first' ? 'month-first' : 'day-first'}.`,
         ]
       : []),
-    ...Object.entries(ASSUMED).flatMap(([part, assumed]) => {
+    ...Object.entries({ ...ASSUMED, ...(incident.unzoned && UNZONED) }).flatMap(([part, assumed]) => {
       const some = hosts.filter(({ missing }) => missing.some((one) => one === part))
       return some.length > 0
         ? `Times with ${assumed}: ${some.length === hosts.length ? 'every host' : hostNames(some)}.`
         : []
     }),
+    ...zoneNote(result),
     ...(untimed > 0
       ? [`Membership lines ignored because they have no time: ${format.number(untimed)}.`]
       : []),
@@ -283,7 +304,7 @@ function outageTableOf(result: Result, describe: Describer): string[] {
   const ofRows = hiddenRows > 0 ? `, and all those of the ${format.number(hiddenRows)} shortest rows` : ''
   const leftOut = `Left out: ${format.number(hidden)} of them, the shortest of each row${ofRows}. --json lists all.`
   return [
-    `Outages:  ${format.number(outages.length)}${isSummary ? ', summarised by member, longest first' : ''} (times ${isMissingEverywhere(result, 'zone') ? 'as logged' : 'in UTC'})`,
+    `Outages:  ${format.number(outages.length)}${isSummary ? ', summarised by member, longest first' : ''} (times ${incident.unzoned ? 'as logged' : 'in UTC'})`,
     ...[...lines, ...(hidden > 0 ? [leftOut] : [])].map((line) => `  ${line}`),
   ]
 }

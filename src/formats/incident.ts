@@ -44,7 +44,7 @@ export const MAX_INCIDENT_EVENTS = 200_000
 export const MAX_NAME_LENGTH = 1000
 export const MAX_LINE_LENGTH = 100_000
 
-/** ISO 8601. A time without a zone is in UTC, as in the logs. */
+/** ISO 8601. If no time has a zone, they are as logged. Otherwise a time without one is in UTC. */
 export const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:?\d\d)?$/
 
 /**
@@ -54,22 +54,26 @@ export const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d
 const isUnderFacts = ({ kind }: LoggedEvent): boolean => kind === 'cluster-up' || kind === 'promoted'
 
 /** Returns the file's text, with one event per line, or an error if the reader would refuse it. */
-export function writeIncident({ system, undated, members, events }: Incident): Result<string> {
+export function writeIncident({ system, undated, unzoned, members, events }: Incident): Result<string> {
   const tooLong = err('too-long-for-file', { maximum: MAX_FILE_LENGTH })
   if (events.length > MAX_INCIDENT_EVENTS) return tooLong
   const list = (items: readonly object[]): string =>
     `[${items.map((item) => `\n    ${JSON.stringify(item)}`).join(',')}\n  ]`
+  const listEvents = (some: readonly LoggedEvent[]): string => list(writtenEvents(some, unzoned))
   // `events` must not be empty.
   const facts = events.every(isUnderFacts) ? [] : events.filter(isUnderFacts)
   const main = facts.length > 0 ? events.filter((event) => !isUnderFacts(event)) : events
-  const factsEntry = facts.length > 0 ? `,\n  "facts": ${list(facts.map(writtenEvent))}` : ''
-  const text = `{\n  "version": 1,\n  "system": "${system}",${undated ? '\n  "undated": true,' : ''}\n  "members": ${list(members)},\n  "events": ${list(main.map(writtenEvent))}${factsEntry}\n}\n`
+  const factsEntry = facts.length > 0 ? `,\n  "facts": ${listEvents(facts)}` : ''
+  const text = `{\n  "version": 1,\n  "system": "${system}",${undated ? '\n  "undated": true,' : ''}\n  "members": ${list(members)},\n  "events": ${listEvents(main)}${factsEntry}\n}\n`
   return text.length > MAX_FILE_LENGTH ? tooLong : ok(text)
 }
 
-/** Returns an event as the file has it. */
-export function writtenEvent({ timeMs, ...rest }: LoggedEvent): object {
-  return { time: new Date(timeMs).toISOString(), ...rest }
+/** Returns events as the file has them. */
+export function writtenEvents(events: readonly LoggedEvent[], unzoned = false): object[] {
+  return events.map(({ timeMs, ...rest }) => {
+    const time = new Date(timeMs).toISOString()
+    return { time: unzoned ? time.slice(0, -1) : time, ...rest }
+  })
 }
 
 export function readWrittenIncident(field: Field): Incident {
@@ -81,9 +85,11 @@ export function readWrittenIncident(field: Field): Incident {
   const facts = isGiven(fields.facts) ? itemsOf(fields.facts, 0, MAX_INCIDENT_EVENTS - main.length) : []
   const events = [...main, ...facts].map((item) => readEvent(item, members.length))
   const undated = readFlag(fields.undated)
+  const unzoned = ![...main, ...facts].some(hasZone)
   return {
     system,
     ...(undated && { undated }),
+    ...(unzoned && { unzoned }),
     members,
     events: events.sort((one, other) => one.timeMs - other.timeMs),
   }
@@ -152,6 +158,11 @@ function readTime(field: Field): number {
   const isValid =
     day !== undefined && timeMs >= 0 && new Date(`${day}T00:00:00Z`).toISOString().startsWith(day)
   return isValid ? timeMs : reject(field, 'not-a-time', { value: abbreviateValue(value) })
+}
+
+/** Takes an event that `readEvent` has accepted. */
+function hasZone({ value }: Field): boolean {
+  return TIME.exec((value as { time: string }).time.trim())?.[4] !== undefined
 }
 
 function readText(field: Field, maximum: number): string {

@@ -89,7 +89,8 @@ function loggedTrack(replay: Replay, t: Messages): Track {
       // Several events can share a time, so the cursor's event count is read from the store and not from its
       // position.
       const count = position === undefined ? store.get().count : axis.countAt(position)
-      return t.replay.transport.positionOf(`${date} ${time}`.trim(), count, incident.events.length)
+      const { positionOf, zone } = t.replay.transport
+      return positionOf(`${date} ${time} ${zone(incident.unzoned)}`.trim(), count, incident.events.length)
     },
     axis: (width) => axisLabels(replay, width),
   }

@@ -53,7 +53,7 @@ test('dropped logs give outages, and findings with their lines, and can be share
   )
   const summary = page.getByRole('region', { name: 'Import summary' })
   await expect(summary).toContainText('Serf: 5 members seen in logs from 5 hosts')
-  await expect(summary).toContainText('14:51:43 – 14:52:04 UTC')
+  await expect(summary).toContainText('14:51:43 – 14:52:04 (as logged)')
   await expect(summary.getByRole('combobox'), 'these logs leave no question').toHaveCount(0)
   const titles = page.locator('.outage th')
   await expect(titles).toHaveText(['web-2', 'web-4'])
@@ -73,7 +73,7 @@ test('dropped logs give outages, and findings with their lines, and can be share
   await summary.getByText('Hosts and clocks').click()
   await summary.getByLabel('Clock offset of node-1').fill('-1 h')
   await page.keyboard.press('Enter')
-  await expect(summary).toContainText('13:51:43 – 14:52:04 UTC')
+  await expect(summary).toContainText('13:51:43 – 14:52:04 (as logged)')
 
   await killed.getByRole('button', { name: 'Simulate this' }).click()
   await expect(page.getByText('n3 stands for node-4.')).toBeVisible()
@@ -167,6 +167,34 @@ test('an ambiguous zone is asked about before anything is replayed, and the outa
   expect(await call(page, 'twin')).toBeNull()
 })
 
+test('the page asks about clocks that differ, and quotes a kern.log only once its zone is known', async ({
+  page,
+}) => {
+  const outage = (minute: number): string =>
+    `2026-03-04T09:${minute}:00Z [INFO] serf: EventMemberFailed: cedar 10.0.0.3
+2026-03-04T09:${minute}:30Z [INFO] serf: EventMemberJoin: cedar 10.0.0.3`
+  await openPage(page)
+  await drop(page, [
+    ...Object.entries({ alder: 11, birch: 10, elm: 10 }).map(([host, minute]) => ({
+      name: `${host}.log`,
+      content: `${host}:\n${outage(minute)}`,
+    })),
+    {
+      name: 'kern.log',
+      content: 'Mar  4 09:09:55 cedar kernel: eth0 is up\nMar  4 17:09:55 cedar kernel: killed hunter2',
+    },
+  ])
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText(/alder is 1\smin ahead/)
+  await dialog.getByRole('combobox').selectOption({ label: 'Correct the clocks as the logs suggest' })
+  await dialog.getByRole('button', { name: 'Continue' }).click()
+  const summary = page.getByRole('region', { name: 'Import summary' })
+  await expect(summary).toContainText('09:10:00 – 09:10:30 UTC')
+  await summary.getByLabel(/time zone of cedar/).selectOption({ label: 'UTC+08:00' })
+  await expect(page.locator('.outage')).toHaveText([/17:09:55 cedar kernel: killed \*{3}/])
+  await expect(page.locator('.outage')).not.toContainText('eth0')
+})
+
 test('on a phone the outages show at once, and the summary asks which member a container is', async ({
   page,
 }) => {
@@ -223,7 +251,7 @@ test('the summary asks who wrote a log, points out a wrong clock, and shows log 
   await page.getByRole('link', { name: /Replay a cluster’s logs/ }).click()
   await page
     .getByRole('textbox')
-    .fill('2025/03/04 09:00:02 [WARN] memberlist: Refuting a suspect message (from: alder) <b>bold</b>')
+    .fill('2025/03/04 09:00:02 [WARN] memberlist: Refuting a suspect message (from: alder) <b>slow</b>')
   await page.getByRole('button', { name: 'Replay these lines' }).click()
   const summary = page.getByRole('region', { name: 'Import summary' })
   await summary.getByText('Hosts and clocks').click()
@@ -244,14 +272,14 @@ test('the summary asks who wrote a log, points out a wrong clock, and shows log 
   const note = summary.locator('.import-note')
   await expect(note).toContainText('birch reacts to an accusation 5 s before alder logs it')
   await note.locator('li button').first().click()
-  await expect(note).toContainText('<b>bold</b>')
+  await expect(note).toContainText('<b>slow</b>')
   await note.getByRole('button', { name: /^Add 5/ }).click()
   await expect(note).toHaveCount(0)
   const offset = summary.getByLabel('Clock offset of birch')
   await expect(offset).toHaveValue('5000')
   await offset.fill('1 h')
   await offset.press('Enter')
-  await expect(summary).toContainText('09:00:07 – 10:00:02 UTC')
+  await expect(summary).toContainText('09:00:07 – 10:00:02 (as logged)')
 
   await offset.blur()
   await paste(page, String(OUTAGE[0]?.content))
@@ -270,7 +298,7 @@ test('a long log arrives whole, and the browser asks before a reload drops it', 
     .locator('.logs-form input[type=file]')
     .setInputFiles({ name: 'long.log', mimeType: 'text/plain', buffer: Buffer.from(lines.join('')) })
   const summary = page.getByRole('region', { name: 'Import summary' })
-  await expect(summary).toContainText('00:00:00 – 01:14:59 UTC')
+  await expect(summary).toContainText('00:00:00 – 01:14:59 (as logged)')
   await summary.getByLabel('Which host wrote long.log?').selectOption('birch')
   await expect(summary).toContainText('1 member')
   await expect(page.locator('.scrubber input')).toHaveAttribute('aria-valuetext', /4,500/)

@@ -9,7 +9,7 @@ const LOG = [
   '2025/03/04 09:00:00 [INFO] serf: EventMemberJoin: web-1 10.0.0.1',
   `2025/03/04 09:00:01 [INFO] serf: EventMemberJoin: ${LONG} 10.0.0.2`,
   `2025/03/04 09:00:10 [INFO] memberlist: Suspect ${LONG} has failed, no acks received`,
-  `2025/03/04 09:00:14 [INFO] serf: EventMemberFailed: ${LONG} 10.0.0.2 <b>bold</b>`,
+  `2025/03/04 09:00:14 [INFO] serf: EventMemberFailed: ${LONG} 10.0.0.2 <b>slow</b>`,
   `2025/03/11 12:00:00 [INFO] serf: EventMemberJoin: ${LONG} 10.0.0.2`,
 ].join('\n')
 
@@ -36,13 +36,13 @@ test('logs replay by event in the graph, matrix, timeline and list, with their n
   await page.getByRole('button', { name: 'Next event' }).click()
   await page.keyboard.press('ArrowRight')
   await expect(current).toContainText('suspects …ingester…x4k2p')
-  await expect(clock).toHaveText('09:00:10 2025-03-04 UTC')
+  await expect(clock).toHaveText('09:00:10 2025-03-04 (as logged)')
   await expect(member).toHaveAccessibleName(/suspect in 1/)
 
   await member.click()
   await expect(page.getByRole('heading', { name: LONG, exact: true })).toBeVisible()
   await page.getByRole('button', { name: /marks .* dead/ }).click()
-  await expect(page.locator('.event-log .log-line')).toContainText('10.0.0.2 <b>bold</b>')
+  await expect(page.locator('.event-log .log-line')).toContainText('10.0.0.2 <b>slow</b>')
   expect(await violations(page)).toEqual([])
 
   await showView(page, 'matrix')

@@ -54,6 +54,12 @@ test('the kinds that 1.0.0 would refuse are written under a key that it ignores,
   expect(JSON.parse(textOf(incident))).not.toHaveProperty('facts')
 })
 
+test('times that had no zone are saved without one, and a file with zones stays in UTC', () => {
+  expect(incident.unzoned).toBe(true)
+  expect(JSON.parse(textOf(incident)).events[0].time).toMatch(/T14:51:43\.000$/)
+  expect(contentOf(JSON.stringify(fileWith({}))).incident).not.toHaveProperty('unzoned')
+})
+
 test('an anonymised file has no name, address or line', () => {
   expect(textOf(incident)).toMatch(/web-2 127\.0\.0\.1/)
   expect(textOf(anonymize(incident))).not.toMatch(/web-|127\.0|memberlist/)
@@ -62,6 +68,7 @@ test('an anonymised file has no name, address or line', () => {
 test('the lesson’s incident has the members and beliefs of its logs', () => {
   const beliefs = ({ events }: Incident) => events.filter(({ kind }) => isLoggedBelief(kind))
   expect(recorded.members).toEqual(incident.members.map(({ logStartMs, logEndMs, ...member }) => member))
+  expect(recorded.unzoned).toBe(incident.unzoned)
   expect(beliefs(recorded as Incident)).toEqual(beliefs(incident))
 })
 

@@ -1,6 +1,6 @@
 /** The `check` command: validates a file without running it, and shows how it was read. */
 import { Command } from 'commander'
-import { writtenEvent } from '../../formats/incident.ts'
+import { writtenEvents } from '../../formats/incident.ts'
 import { ALL_KINDS, type Content } from '../../formats/reader.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { compileErrorOf } from '../compile-script.ts'
@@ -49,7 +49,9 @@ function cleanFormOf(content: Content): object {
       return { plan: JSON.parse(content.text), cells: content.plan.cells.length }
     case 'results':
       return { plan: JSON.parse(content.text), blocks: content.found.length }
-    case 'incident':
-      return { incident: { ...content.incident, events: content.incident.events.map(writtenEvent) } }
+    case 'incident': {
+      const { unzoned, ...incident } = content.incident
+      return { incident: { ...incident, events: writtenEvents(incident.events, unzoned) } }
+    }
   }
 }

@@ -107,16 +107,23 @@ const quoted = (name: string): string => (/^[\w./:@-]+$/.test(name) ? name : `"$
 
 /** The sentence that names the option for a doubt, if there is one. */
 function wayOut(doubt: TimeDoubt, { shortest }: HostNames): string[] {
+  const offsetFlag = (host: string, ms: number): string => `--offset ${quoted(shortest(host))}=${ms / 1000}s`
   switch (doubt.kind) {
     case 'dates':
       return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
     case 'clock': {
       const { behind, ahead, gapMs } = doubt
-      const flag = (host: string, ms: number): string => `--offset ${quoted(shortest(host))}=${ms / 1000}s`
       return [
-        `If ${behind.name} is behind, add ${flag(behind.host, gapMs)} or more.`,
-        `If ${ahead.name} is ahead, add ${flag(ahead.host, -gapMs)} or less.`,
-        `If both clocks are right, add ${flag(behind.host, 0)}.`,
+        `If ${behind.name} is behind, add ${offsetFlag(behind.host, gapMs)} or more.`,
+        `If ${ahead.name} is ahead, add ${offsetFlag(ahead.host, -gapMs)} or less.`,
+        `If both clocks are right, add ${offsetFlag(behind.host, 0)}.`,
+      ]
+    }
+    case 'skew': {
+      const flags = doubt.clocks.map(({ host, offsetMs }) => offsetFlag(host, offsetMs))
+      return [
+        `If that is right, add ${flags.join(' ')}.`,
+        `If the clocks are right, add ${offsetFlag(doubt.clocks[0]?.host ?? '', 0)}.`,
       ]
     }
     case 'year':
@@ -173,7 +180,15 @@ async function run(args: readonly string[], options: Options, context: Context):
   const { incident, summary, otherLines } = buildIncident(logs, corrections)
   if (options.pool !== undefined && options.pool !== incident.system)
     throw new CliError(`The logs have no pool ${options.pool}, only ${format.list(summary.pools)}.`)
-  const result = { logs, corrections, incident, summary, otherLines, ...diagnose(incident, summary) }
+  const result = {
+    logs,
+    corrections,
+    incident,
+    summary,
+    otherLines,
+    hostNames: hosts,
+    ...diagnose(incident, summary),
+  }
   const doubt = timeDoubtOf(logs, corrections, result)
   if (doubt) {
     const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt, hosts)].join(' ')

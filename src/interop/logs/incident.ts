@@ -17,6 +17,7 @@ import { LOG_SYSTEMS } from './parsing/systems.ts'
 import type { Logs } from './read.ts'
 import { storedLine } from './text/lines.ts'
 import { type Inversion, inversionsOf } from './time/inversions.ts'
+import { placeInTime, type ZonelessHost } from './time/line-zones.ts'
 import {
   completeTime,
   type DateOrder,
@@ -84,6 +85,8 @@ export interface Summary {
   readonly usedLines: number
   readonly ignoredLines: number
   readonly inversions: readonly Inversion[]
+  /** The hosts whose zone is needed to quote some lines, whether or not the user has given it. */
+  readonly zoneless: readonly ZonelessHost[]
   readonly assumedDateOrder?: DateOrder
   /** Some file has neither an event nor a node id. It may be any Redis node's log, so no further log is asked for. */
   readonly hasAnonymousFile?: boolean
@@ -200,17 +203,20 @@ export function buildIncident(
     hosts.get(name)?.member ?? indexes.get(memberNamed(canonical(name), mentioned))
   const middleMs = ((events[0] as LoggedEvent).timeMs + (events.at(-1) as LoggedEvent).timeMs) / 2
   const sourceOf = createSourceFinder(logs, memberCalled)
+  const sourced = logs.others.map((other) => ({ other, ...sourceOf(other.line.file, other.label) }))
+  const { unzoned, zoneless, isPlaced } = placeInTime(logged, sourced, corrections)
   for (const { file, label, time } of logs.edges) {
     const { member, host } = sourceOf(file, label)
-    if (member === undefined) continue
+    if (member === undefined || !isPlaced({ time, file, host })) continue
     members[member] = withLineAt(
       members[member] as LoggedMember,
       completeTime(time, middleMs, false) + correctionMs(corrections, host, time),
     )
   }
   const clockSteps = new Map(logs.files.map(({ name, clockStep }) => [name, clockStep]))
-  const otherLines = logs.others.map((other) => {
-    const { member, host } = sourceOf(other.line.file, other.label)
+  const otherLines = sourced.map(({ other, member, host }): PlacedLine => {
+    if (other.time && !isPlaced({ time: other.time, file: other.line.file, host }))
+      return { other, member, offsetMs: null }
     const step = clockSteps.get(other.line.file)
     const addedMs = step && other.line.number >= step.line ? step.addedMs : 0
     return { other, member, offsetMs: other.time ? correctionMs(corrections, host, other.time) + addedMs : 0 }
@@ -221,7 +227,13 @@ export function buildIncident(
   }
 
   const isUndated = logs.events.every(({ missing }) => missingParts(missing).includes('date'))
-  const incident: Incident = { system, ...(isUndated && { undated: true }), members, events }
+  const incident: Incident = {
+    system,
+    ...(isUndated && { undated: true }),
+    ...(unzoned && { unzoned }),
+    members,
+    events,
+  }
   const total = (key: 'lines' | 'usedLines'): number => logs.files.reduce((sum, file) => sum + file[key], 0)
   const described = [...hosts].map(([id, host]) => ({
     id,
@@ -234,6 +246,7 @@ export function buildIncident(
   const summary = {
     ...summaryOf(incident, described),
     pools,
+    zoneless,
     mentioned: [...mentioned].sort(byName),
     usedLines: total('usedLines'),
     ignoredLines: total('lines') - total('usedLines'),
@@ -343,6 +356,7 @@ function summaryOf(incident: Incident, hosts: readonly Host[]): Summary {
     pools: [incident.system],
     hosts: hosts.toSorted((a, b) => byName(a.id, b.id)),
     mentioned: [],
+    zoneless: [],
     firstMs: (incident.events[0] as LoggedEvent).timeMs,
     lastMs: (incident.events.at(-1) as LoggedEvent).timeMs,
     usedLines: 0,

@@ -36,6 +36,8 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
         : `The time steps back by ${longDuration(backMs)} at line ${number(line)} of ${file}. Either the clock went back or the lines are out of order, so outages near that line may be wrong.`,
     whichPool: 'These logs cover more than one gossip pool. Which one do you want to see?',
     whichDateOrder: 'No line shows whether the day or the month comes first, or the year. Read as:',
+    whichZone: (hosts: string): string =>
+      `Some lines can be quoted only if the time zone of ${hosts} is known. It is:`,
     dateOrders: {
       'day-first': 'Day first (12/03 is 12 March)',
       'month-first': 'Month first (12/03 is 3 December)',
@@ -46,6 +48,7 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
     zoneOf: (name: string): string => `Time zone of ${name}`,
     firstYear: 'Year in which the logs begin',
     clocksAgree: 'Keep the times: the clocks are right',
+    alignClocks: 'Correct the clocks as the logs suggest',
     unanswered: 'Choose …',
     proceed: 'Continue',
     whoWrote: (file: string): string => `Which host wrote ${file}?`,
@@ -71,6 +74,7 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
       zone: 'Times without a zone are read as UTC.',
       fraction: 'Some times have only whole seconds, so the order within a second is uncertain.',
     },
+    unzoned: 'No time has a zone, so the hosts are taken to share one.',
     add: 'Add more logs …',
     outages: {
       heading: 'Outages',

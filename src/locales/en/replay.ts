@@ -87,9 +87,10 @@ export const enReplay = ({ number, plural }: Format) => ({
     nextTitle: 'Next event (→)',
     speed: (times: number): string => (times === 1 ? 'real time' : `${number(times)}×`),
     position: 'Position in the logs',
-    zone: (date: string): string => `${date} UTC`,
+    /** Follows a time. */
+    zone: (unzoned = false): string => (unzoned ? '(as logged)' : 'UTC'),
     positionOf: (time: string, event: number, total: number): string =>
-      `${time} UTC, event ${number(event)} of ${number(total)}`,
+      `${time}, event ${number(event)} of ${number(total)}`,
   },
   panel: {
     label: 'Side panel',
@@ -131,7 +132,7 @@ export const enReplay = ({ number, plural }: Format) => ({
           : ''
       }`,
     cell: (observer: string, subject: string, belief: string, time: string | null): string =>
-      `${observer} about ${subject}: ${belief}${time ? `, logged at ${time} UTC` : ''}`,
+      `${observer} about ${subject}: ${belief}${time ? `, logged at ${time}` : ''}`,
     self: (name: string): string => `${name} itself`,
   },
   lanes: {

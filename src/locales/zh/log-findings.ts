@@ -178,6 +178,14 @@ export const zhLogFindings = (format: Format): Messages => {
         year: (place) => `${place} 的时间没有年份。有一次中断从 2 月持续到此时，在闰年会多出一天。`,
         clock: (place, host, accuser, gapMs) =>
           `在 ${place}，${host} 对一次怀疑作出了反应，比 ${accuser} 记录这次怀疑早 ${longDuration(gapMs)}。可能是两者的时钟至少相差这么多，也可能是两次不同的中断。`,
+        skew: (place, clocks) =>
+          `各主机记录同一变化的时间不同（如 ${place}），中断的次数或时长取决于哪个时钟准确。从日志看，${clocks
+            .slice(0, MAX_NAMES + 1)
+            .map(
+              ({ name, offsetMs }) =>
+                `${name} ${offsetMs > 0 ? '慢' : '快'} ${longDuration(Math.abs(offsetMs))}`,
+            )
+            .join('，')}${clocks.length > MAX_NAMES + 1 ? '，等等' : ''}。`,
         untimed: (place) =>
           `${place} 记录了一次中断的开始或结束，但没有可识别的时间。请补上时间，或删除该行。`,
         unordered: (place) =>

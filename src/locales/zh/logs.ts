@@ -32,6 +32,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
       : `${file} 第 ${number(line)} 行的时间倒退了 ${longDuration(backMs)}。可能是时钟回拨，也可能是各行顺序有误，所以该行附近的中断记录可能不准确。`,
   whichPool: '这些日志涉及多个 Gossip 池。要查看哪一个？',
   whichDateOrder: '日志无法表明日期中年、月、日的顺序。当前采用：',
+  whichZone: (hosts) => `部分日志行需要知道 ${hosts} 的时区才能引用。其时区为：`,
   dateOrders: {
     'day-first': '日在前（12/03 为 3 月 12 日）',
     'month-first': '月在前（12/03 为 12 月 3 日）',
@@ -42,6 +43,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
   zoneOf: (name) => `${name} 的时区`,
   firstYear: '日志开始的年份',
   clocksAgree: '时钟无误，保持原样',
+  alignClocks: '按日志推断的偏移校正时钟',
   unanswered: '请选择…',
   proceed: '继续',
   whoWrote: (file) => `${file} 是哪台主机的日志？`,
@@ -65,6 +67,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
     zone: '没有时区的时间按 UTC 处理。',
     fraction: '部分时间只精确到秒，同一秒内的先后顺序无法确定。',
   },
+  unzoned: '所有时间都没有时区，因此假定各主机的时区相同。',
   add: '添加更多日志…',
   outages: {
     heading: '中断',

@@ -68,8 +68,8 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
     nextTitle: '下一个事件（→）',
     speed: (times) => (times === 1 ? '实际速度' : `${number(times)} 倍速`),
     position: '日志回放进度',
-    zone: (date) => `${date} UTC`,
-    positionOf: (time, event, total) => `${time} UTC，第 ${number(event)} 个事件，共 ${number(total)} 个`,
+    zone: (unzoned) => (unzoned ? '（日志时间）' : 'UTC'),
+    positionOf: (time, event, total) => `${time}，第 ${number(event)} 个事件，共 ${number(total)} 个`,
   },
   panel: {
     label: '侧栏',
@@ -106,7 +106,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
     lead: (silent) =>
       `每份日志一行，表示它对各成员的最新判断。${silent > 0 ? `${number(silent)} 个成员没有日志，因此没有对应的行。` : ''}`,
     cell: (observer, subject, belief, time) =>
-      `${observer} 对 ${subject} 的判断：${belief}${time ? `，记录于 ${time} UTC` : ''}`,
+      `${observer} 对 ${subject} 的判断：${belief}${time ? `，记录于 ${time}` : ''}`,
     self: (name) => `${name} 自身`,
   },
   lanes: {

@@ -83,14 +83,14 @@ export function describeEvent({ shortNames }: Replay, event: LoggedEvent, t: Mes
 
 /** Describes what an observer last logged about a member, with full names. */
 export function describeLoggedCell(replay: Replay, observer: number, subject: number, t: Messages): string {
-  const { matrix, beliefs } = t.replay
+  const { matrix, beliefs, transport } = t.replay
   if (observer === subject) return matrix.self(fullName(replay, observer))
   const event = replay.incident.events[replay.frame.evidence(observer, subject) ?? -1]
   return matrix.cell(
     fullName(replay, observer),
     fullName(replay, subject),
     beliefs[replay.frame.belief(observer, subject) ?? 'unknown'],
-    event ? eventTime(replay, event) : null,
+    event ? `${eventTime(replay, event)} ${transport.zone(replay.incident.unzoned)}` : null,
   )
 }
 

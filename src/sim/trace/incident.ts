@@ -89,7 +89,7 @@ export interface LogLine {
 
 /** `observer`, `subject` and `accuser` are indexes into the incident's members. */
 export interface LoggedEvent {
-  /** Milliseconds since 1970, UTC, with the host's clock offset applied. */
+  /** Milliseconds since 1970, with the host's clock offset applied. In UTC, unless the incident is `unzoned`. */
   readonly timeMs: number
   readonly kind: LoggedBelief | LoggedSignal
   readonly observer: number
@@ -123,6 +123,8 @@ export interface Incident {
   readonly system: LoggedSystem
   /** No line has a date, so the dates of the times mean nothing. */
   readonly undated?: true
+  /** Neither a line nor the user gave a time zone, so the times are as logged, and need not be in UTC. */
+  readonly unzoned?: true
   readonly members: readonly LoggedMember[]
   /** In order of time. */
   readonly events: readonly LoggedEvent[]

@@ -192,14 +192,23 @@ describe('dates', () => {
     const { stdout } = await cli('logs -', { stdin: outage('Mar  4 09:10:#').join('\n') })
     expect(stdout).toContain('Time:     03-04T09:10:00.000 to 03-04T09:10:30.000\n')
     expect(stdout).toContain('(times as logged)')
+    expect(stdout).not.toContain('UTC')
+  })
+
+  test('the JSON says whether its times are in UTC', async () => {
+    const alder = outage('2026/03/04 09:10:#')
+    expect((await read({ alder })).report.times).toBe('as-logged')
+    expect((await read({ alder }, '--zone=alder=+08:00')).report.times).toBe('utc')
+    expect((await read({ alder, birch: IN_UTC })).report.times).toBe('utc')
   })
 })
 
 test('a clock that splits an outage in two is refused, until an offset says whether it is wrong', async () => {
   const refuting = (time) => `2026-03-04T${time}Z [WARN] memberlist: Refuting a dead message (from: alder)`
   const hosts = { alder: IN_UTC, cedar: [refuting('09:09:00')] }
-  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*--offset cedar=60s or more.*--offset cedar=0s/)
-  expect((await read(hosts, '--offset=cedar=60s')).outages).toEqual(ONE)
+  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*--offset cedar=90s.*--offset cedar=0s/)
+  for (const offset of ['60s', '90s'])
+    expect((await read(hosts, `--offset=cedar=${offset}`)).outages).toEqual(ONE)
   expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
   expect((await read({ ...hosts, cedar: ['09:09:00', '09:10:29'].map(refuting) })).outages).toHaveLength(2)
   expect((await read({ ...hosts, cedar: [refuting('08:03:00')] })).outages).toHaveLength(2)
@@ -211,8 +220,86 @@ test('the refusal also offers to correct the accuser, whose clock may be the wro
     birch: IN_UTC,
     cedar: ['2026-03-04T09:10:00Z [WARN] memberlist: Refuting a dead message (from: alder)'],
   }
-  expect((await read(hosts)).stderr).toContain('If alder is ahead, add --offset alder=-300s')
+  expect((await read(hosts)).stderr).toContain('add --offset alder=-300s')
   expect((await read(hosts, '--offset=alder=-300s')).outages).toEqual(ONE)
+})
+
+test('a reaction before a suspicion gives only a minimum, for either clock', async () => {
+  const { stderr } = await read({
+    alder: ['2026-03-04T09:10:00Z [INFO] memberlist: Suspect cedar has failed, no acks received'],
+    cedar: ['2026-03-04T09:09:00Z [WARN] memberlist: Refuting a suspect message (from: alder)'],
+  })
+  expect(stderr).toMatch(/cedar\.log:2.*--offset cedar=60s or more.*--offset alder=-60s or less.*cedar=0s/)
+})
+
+describe('hosts that log the same changes at different times', () => {
+  const ahead = outage('2026-03-04T09:11:#Z')
+
+  test('are refused, and the odd clock is named', async () => {
+    const hosts = { alder: ahead, birch: IN_UTC, elm: IN_UTC }
+    expect((await read(hosts)).stderr).toMatch(
+      /alder\.log:2.* alder is 1.min ahead.*add --offset alder=-60s\./,
+    )
+    expect((await read(hosts, '--offset=alder=-60s')).outages).toEqual(ONE)
+    expect((await read(hosts, '--offset=alder=0s')).outages).toHaveLength(2)
+  })
+
+  test('are not refused if the outages stay the same', async () => {
+    const late = [serf('2026-03-04T09:10:05Z', 'Failed'), serf('2026-03-04T09:10:35Z', 'Join')]
+    expect((await read({ alder: late, birch: IN_UTC, elm: IN_UTC })).outages).toEqual(ONE)
+  })
+
+  test('have two outages if their lengths differ, or if a host logs both', async () => {
+    const shorter = [ahead[0], serf('2026-03-04T09:11:10Z', 'Join')]
+    expect((await read({ alder: shorter, birch: IN_UTC })).outages).toHaveLength(2)
+    expect((await read({ alder: ahead, birch: [...IN_UTC, ...ahead] })).outages).toHaveLength(2)
+  })
+})
+
+describe('lines that are quoted', () => {
+  const [early, killed] = [
+    'Mar  4 09:09:55 cedar kernel: eth0 is up',
+    'Mar  4 17:09:55 cedar kernel: Out of memory',
+  ]
+  const kern = [early, killed]
+  const quotes = async (hosts, ...flags) =>
+    (await read(hosts, ...flags)).report.outages[0].otherLines?.map(({ text }) => text)
+
+  test('a kern.log without a zone is not quoted beside UTC until its zone is given', async () => {
+    const hosts = { alder: IN_UTC, kern }
+    expect(await quotes(hosts)).toBeUndefined()
+    const { zonesNeeded } = (await read(hosts)).report
+    expect(zonesNeeded).toHaveLength(1)
+    for (const name of [...zonesNeeded, 'cedar', 'kern.log'])
+      expect(await quotes(hosts, `--zone=${name}=+08:00`)).toEqual([killed])
+    expect(await quotes(hosts, '--zone=cedar=UTC')).toEqual([early])
+    expect((await read(hosts, '--zone=cedar=UTC')).report.zonesNeeded).toEqual([])
+  })
+
+  test('the text names a line that is left out, and the option', async () => {
+    const { stdout } = await cli('logs -', { stdin: [...kern, 'alder:', ...IN_UTC].join('\n') })
+    expect(stdout).toMatch(/standard input:1 are not quoted.*--zone "cedar=OFFSET"/)
+    expect(stdout).not.toContain('eth0')
+  })
+
+  test('the same host’s syslog gives its zone', async () => {
+    const syslog = ['Mar  4 12:00:00 cedar dockerd[9]: 2026-03-04T04:00:00.000Z started']
+    expect(await quotes({ alder: IN_UTC, kern, syslog })).toEqual([killed])
+  })
+
+  test('a line with a zone is not quoted beside times without one until their zone is given', async () => {
+    const app = ['2026-03-04T09:09:55Z [WARN] disk is full', '2026-03-04T17:09:55Z [WARN] cache is cold']
+    const hosts = { alder: outage('2026/03/04 17:10:#'), app }
+    expect(await quotes(hosts)).toBeUndefined()
+    expect((await read(hosts)).report.zonesNeeded).toEqual(['alder'])
+    expect(await quotes(hosts, '--zone=alder=+08:00')).toEqual([app[0]])
+  })
+
+  test('a line is placed by its neighbours in one log, unless they are hours apart', async () => {
+    const [near, far] = ['09:09:55', '17:09:55'].map((time) => `2026/03/04 ${time} [WARN] disk is full`)
+    expect(await quotes({ alder: [near, ...IN_UTC] })).toEqual([near])
+    expect(await quotes({ alder: [near, far, ...IN_UTC] })).toBeUndefined()
+  })
 })
 
 describe('lines that cannot be placed', () => {

@@ -6,7 +6,8 @@ import type { Corrections, Host } from '../../../interop/logs/incident.ts'
 import { unmatchedHosts } from '../../../interop/logs/members/unmatched.ts'
 import { LOG_SYSTEMS, poolName } from '../../../interop/logs/parsing/systems.ts'
 import type { Inversion } from '../../../interop/logs/time/inversions.ts'
-import { DATE_ORDERS } from '../../../interop/logs/time/time.ts'
+import { DATE_ORDERS, type TimePart } from '../../../interop/logs/time/time.ts'
+import { spellZoneOffset, ZONE_OFFSETS } from '../../../interop/logs/time/zones.ts'
 import { wallClock } from '../../../model/logged/text.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
@@ -22,6 +23,8 @@ import { correctImport, type ImportedLogs, importOf } from './imported-logs.ts'
 /** Two days cover every pair of time zones. */
 const OFFSET = { unit: 'ms', minimum: -172_800_000, maximum: 172_800_000 } as const
 const MAX_INVERSIONS = 3
+/** No zone has this offset. */
+const NO_ZONE = -1
 
 interface PartProps {
   readonly replay: Replay
@@ -32,8 +35,8 @@ interface PartProps {
 
 export function ImportSummary({ replay }: { readonly replay: Replay }) {
   const page = usePage()
-  const { logs } = useMessages()
-  const { system, members, events } = replay.incident
+  const { logs, replay: words } = useMessages()
+  const { system, members, events, unzoned } = replay.incident
   const imported = importOf(page, replay.incident)
   const hosts = imported?.summary.hosts.length ?? new Set(events.map(({ observer }) => observer)).size
   const unmatched = useMemo(() => unmatchedHosts(replay.incident), [replay])
@@ -45,7 +48,7 @@ export function ImportSummary({ replay }: { readonly replay: Replay }) {
   return (
     <section className="import-summary" aria-label={logs.summary}>
       <h2>{logs.title(poolName(system, imported?.files), unmatched.fewestMembers, members.length, hosts)}</h2>
-      <p className="hint figure">{spanOf(replay.incident)}</p>
+      <p className="hint figure">{`${spanOf(replay.incident)} ${words.transport.zone(unzoned)}`}</p>
       <p className="hint">
         {imported && !imported.source.saved
           ? logs.lines(imported.summary.usedLines, imported.summary.ignoredLines)
@@ -70,7 +73,7 @@ export function ImportSummary({ replay }: { readonly replay: Replay }) {
 function spanOf({ events, undated }: Incident): string {
   const [from, to] = [wallClock(events[0]?.timeMs ?? 0), wallClock(events.at(-1)?.timeMs ?? 0)]
   const dated = ({ date, time }: typeof from): string => (undated ? time : `${date}\u00a0${time}`)
-  return `${dated(from)} – ${to.date === from.date ? to.time : dated(to)} UTC`
+  return `${dated(from)} – ${to.date === from.date ? to.time : dated(to)}`
 }
 
 /** Warns of files that gave no events, of lines without a time, and of clocks that went back. */
@@ -107,6 +110,8 @@ function Questions({ replay, imported, correct }: PartProps) {
   const { logs, logFindings } = useMessages()
   const { summary, corrections } = imported
   const { writers = new Map<string, string>() } = corrections
+  const zoneless = summary.zoneless.map(({ id }) => id)
+  const zone = corrections.zones?.get(zoneless[0] ?? '')
   const unnamed = summary.hosts.filter(
     ({ id, namedBy, inferred }) =>
       (namedBy === 'none' && !inferred) || (namedBy === 'log' && writers.has(id)),
@@ -132,6 +137,17 @@ function Questions({ replay, imported, correct }: PartProps) {
             value={summary.assumedDateOrder}
             labelOf={(order) => logs.dateOrders[order]}
             change={(dateOrder) => correct({ dateOrder })}
+          />
+        </label>
+      )}
+      {zoneless[0] !== undefined && (
+        <label className="import-question">
+          {logs.whichZone(logFindings.names(zoneless))}
+          <Select
+            options={zone === undefined ? [NO_ZONE, ...ZONE_OFFSETS] : ZONE_OFFSETS}
+            value={zone ?? NO_ZONE}
+            labelOf={(minutes) => (minutes === NO_ZONE ? logs.unanswered : `UTC${spellZoneOffset(minutes)}`)}
+            change={(minutes) => correct({ zones: new Map(zoneless.map((name) => [name, minutes])) })}
           />
         </label>
       )}
@@ -233,6 +249,8 @@ function Hosts({ replay, imported, correct }: PartProps) {
   const { summary, corrections, source } = imported
   const [isOpen, setOpen] = useState(false)
   const missing = [...new Set(summary.hosts.flatMap((host) => host.missing))]
+  const assumed = (part: TimePart): string =>
+    part === 'zone' && replay.incident.unzoned ? logs.unzoned : logs.assumed[part]
   const setOffset = (id: string, ms: number): void => correct({ offsetsMs: new Map([[id, ms]]) })
   return (
     <details className="import-hosts" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
@@ -265,7 +283,7 @@ function Hosts({ replay, imported, correct }: PartProps) {
               ))}
             </tbody>
           </table>
-          <p className="hint">{[logs.offsetHelp, ...missing.map((part) => logs.assumed[part])].join(' ')}</p>
+          <p className="hint">{[logs.offsetHelp, ...missing.map(assumed)].join(' ')}</p>
           {!source.saved && (
             <FilePicker
               label={logs.add}

@@ -54,6 +54,18 @@ function choicesFor(doubt: TimeDoubt, { logs, logFindings }: Messages): Choices 
         ],
       }
     }
+    case 'skew': {
+      const offsets = (isCorrected: boolean): Corrections => ({
+        offsetsMs: new Map(doubt.clocks.map(({ host, offsetMs }) => [host, isCorrected ? offsetMs : 0])),
+      })
+      return {
+        label: logs.hosts,
+        answers: [
+          { label: logs.alignClocks, change: offsets(true) },
+          { label: logs.clocksAgree, change: offsets(false) },
+        ],
+      }
+    }
     case 'year': {
       const years = Array.from({ length: OFFERED_YEARS }, (_, ago) => new Date().getFullYear() - ago)
       return { label: logs.firstYear, answers: years.map((year) => ({ label: `${year}`, change: { year } })) }

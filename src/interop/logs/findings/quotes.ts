@@ -6,7 +6,7 @@
 import { groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LogLine } from '../../../sim/trace/incident.ts'
 import { type OtherLine, secondsIn } from '../parsing/other-lines.ts'
-import { completeTime, lacksZone } from '../time/time.ts'
+import { completeTime } from '../time/time.ts'
 import { longestOf, type Row } from './outage-rows.ts'
 
 export interface Quote extends LogLine {
@@ -30,7 +30,8 @@ export type QuoteScope = Occasion | 'untimed'
 export interface PlacedLine {
   readonly other: OtherLine
   readonly member?: number
-  readonly offsetMs: number
+  /** Null if an unknown time zone leaves open in which hour the line was written. */
+  readonly offsetMs: number | null
 }
 
 const MAX_QUOTES = 6
@@ -61,9 +62,7 @@ export function quotesAround(
   const name = members.length === 1 ? incident.members[members[0] as number]?.name : undefined
   const candidates: OtherLine[] = []
   for (const { other, member, offsetMs } of lines) {
-    if (other.time === null) continue
-    // In a zone such as CST, the line may be from many hours earlier or later.
-    if (other.time.zone && lacksZone(other.time) && offsetMs === 0) continue
+    if (other.time === null || offsetMs === null) continue
     const ms = completeTime(other.time, fromMs - offsetMs, false) + offsetMs
     if (ms < fromMs - BEFORE_MS || ms > toMs + afterMs) continue
     const nearStart = -Math.abs(ms - fromMs) / MS_PER_POINT

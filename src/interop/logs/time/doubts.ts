@@ -5,10 +5,11 @@
 import { groupBy } from '../../../sim/core/lists.ts'
 import { type Incident, isLoggedBelief, type LoggedEvent, type LogLine } from '../../../sim/trace/incident.ts'
 import { EPISODE_GAP_MS, isAccusation } from '../findings/accusations.ts'
-import type { Outage } from '../findings/outages.ts'
+import { type Outage, outagesOf } from '../findings/outages.ts'
 import { type Corrections, correctedEvents, type Summary } from '../incident.ts'
 import type { Logs } from '../read.ts'
-import { type DateOrder, isoOf, lacks } from './time.ts'
+import { skewsOf } from './skew.ts'
+import { type DateOrder, isoOf, lacks, ZONE_STEP_MS } from './time.ts'
 import { minutesOfName, ZONE_OFFSETS } from './zones.ts'
 
 /** The `id` of a host, and what the report calls it. */
@@ -30,14 +31,14 @@ export type TimeDoubt = { readonly line: LogLine } & (
     }
   /** Two clocks seem to be at least `gapMs` apart. The logs do not show which of them is wrong. */
   | { readonly kind: 'clock'; readonly behind: Clock; readonly ahead: Clock; readonly gapMs: number }
+  /** The hosts log the same changes at different times. With these offsets they agree, and the outages are others. */
+  | { readonly kind: 'skew'; readonly clocks: readonly (Clock & { readonly offsetMs: number })[] }
   | { readonly kind: 'year' | 'untimed' | 'unordered' }
 )
 
 type Event = ReturnType<typeof correctedEvents>[number]
 
 const MINUTE_MS = 60_000
-/** No two zones are closer than this. */
-const ZONE_STEP_MS = 15 * MINUTE_MS
 
 /** What the logs give if their times are taken as they stand. */
 interface Reading {
@@ -59,7 +60,47 @@ export function timeDoubtOf(logs: Logs, corrections: Corrections, reading: Readi
     untimedDoubt(logs, events) ??
     pools.map((own) => nameDoubt(own, isOpen) ?? hostDoubt(own, isOpen)).find(Boolean) ??
     (corrections.year === undefined ? leapDayDoubt(events) : undefined) ??
+    skewDoubt(reading, corrections) ??
     clockDoubt(reading, corrections)
+  )
+}
+
+/** Aligning the clocks changes an outage's length by this much even if they were right, since gossip takes time. */
+const LENGTH_NOISE_MS = 4000
+
+/** Clocks that seem to differ are in doubt only if the number or the length of a member's outages depends on it. */
+function skewDoubt(
+  { incident, summary, outages }: Reading,
+  { offsetsMs }: Corrections,
+): TimeDoubt | undefined {
+  const skews = skewsOf(incident)
+  const clocks = summary.hosts
+    .flatMap(({ id, member }) => {
+      const offsetMs = skews.get(member)
+      return offsetMs ? { host: id, name: incident.members[member]?.name ?? '', member, offsetMs } : []
+    })
+    .sort((a, b) => Math.abs(b.offsetMs) - Math.abs(a.offsetMs))
+  if (clocks.length === 0 || clocks.some(({ host }) => offsetsMs?.has(host))) return undefined
+  const events = incident.events
+    .map((event) => ({ ...event, timeMs: event.timeMs + (skews.get(event.observer) ?? 0) }))
+    .sort((a, b) => a.timeMs - b.timeMs)
+  const aligned = groupBy(outagesOf({ ...incident, events }), ({ member }) => member)
+  const [member] =
+    [...groupBy(outages, (outage) => outage.member)].find(([one, own]) => differ(own, aligned.get(one))) ?? []
+  if (member === undefined) return undefined
+  const lines = incident.events.filter(({ observer }) => observer === clocks[0]?.member)
+  const { line } =
+    lines.find(({ subject, kind }) => subject === member && kind !== 'live') ?? lines.at(-1) ?? {}
+  return line && { kind: 'skew', line, clocks }
+}
+
+function differ(outages: readonly Outage[], others: readonly Outage[] = []): boolean {
+  return (
+    outages.length !== others.length ||
+    outages.some(
+      ({ durationMs = 0 }, index) =>
+        Math.abs(durationMs - (others[index]?.durationMs ?? 0)) > LENGTH_NOISE_MS,
+    )
   )
 }
 

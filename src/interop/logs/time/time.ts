@@ -160,7 +160,12 @@ export function inZone(time: LogTime, zones: Zones): LogTime {
   const minutes = time.zone === undefined ? undefined : zones.get(time.zone)
   if (minutes === undefined) return time
   const usualMinutes = minutesOfName(time.zone as string) ?? 0
-  return { ms: time.ms + (usualMinutes - minutes) * 60_000, missing: time.missing & ~bitOf('zone') }
+  return inUtc(time, (minutes - usualMinutes) * 60_000)
+}
+
+/** Converts a time that is `aheadMs` ahead of UTC. Its zone then counts as known. */
+export function inUtc({ ms, missing }: LogTime, aheadMs: number): LogTime {
+  return { ms: ms - aheadMs, missing: missing & ~bitOf('zone') }
 }
 
 /**
@@ -196,7 +201,8 @@ export function completeTime({ ms, missing }: LogTime, nearbyMs: number, follows
   return moved >= earliestMs ? moved : inYear(ms, year + 1)
 }
 
-const ZONE_STEP_MS = HOUR_MS / 4
+/** No two zones are closer than this. */
+export const ZONE_STEP_MS = HOUR_MS / 4
 const MAX_ZONE_OFFSET_MS = 14 * HOUR_MS
 /** Syslog stamps a line a little after its program does. */
 const MAX_SYSLOG_LAG_MS = 5000
