@@ -190,6 +190,7 @@ test('the page asks about clocks that differ, and quotes a kern.log only once it
   await dialog.getByRole('button', { name: 'Continue' }).click()
   const summary = page.getByRole('region', { name: 'Import summary' })
   await expect(summary).toContainText('09:10:00 – 09:10:30 UTC')
+  await expect(summary.locator('.import-note')).toHaveText('No membership lines in kern.log.')
   await summary.getByLabel(/time zone of cedar/).selectOption({ label: 'UTC+08:00' })
   await expect(page.locator('.outage')).toHaveText([/17:09:55 cedar kernel: killed \*{3}/])
   await expect(page.locator('.outage')).not.toContainText('eth0')

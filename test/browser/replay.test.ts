@@ -36,7 +36,7 @@ test('logs replay by event in the graph, matrix, timeline and list, with their n
   await page.getByRole('button', { name: 'Next event' }).click()
   await page.keyboard.press('ArrowRight')
   await expect(current).toContainText('suspects …ingester…x4k2p')
-  await expect(clock).toHaveText('09:00:10 2025-03-04 (as logged)')
+  await expect(clock).toHaveText('09:00:10 2025-03-04')
   await expect(member).toHaveAccessibleName(/suspect in 1/)
 
   await member.click()

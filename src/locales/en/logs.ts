@@ -27,8 +27,8 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
     lines: (used: number, ignored: number): string =>
       `${count(used, 'line')} used, ${number(ignored)} ignored`,
     events: (events: number): string => count(events, 'event'),
-    unused: (files: readonly string[], level: string): string =>
-      `No membership lines in ${files.length > MAX_NAMED_FILES ? count(files.length, 'file') : list(files)}. They need the log level ${level}.`,
+    unused: (files: readonly string[], level?: string): string =>
+      `No membership lines in ${files.length > MAX_NAMED_FILES ? count(files.length, 'file') : list(files)}.${level ? ` They need the log level ${level}.` : ''}`,
     untimed: (lines: number): string => `Ignored for lack of a time: ${count(lines, 'membership line')}.`,
     clockStep: (file: string, line: number, backMs: number, addedMs: number): string =>
       addedMs > 0

@@ -24,7 +24,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
   lines: (used, ignored) => `使用 ${number(used)} 行，忽略 ${number(ignored)} 行`,
   events: (events) => `${number(events)} 个事件`,
   unused: (files, level) =>
-    `${files.length > MAX_NAMED_FILES ? `${number(files.length)} 个文件` : `${list(files)} `}中没有成员变更记录。所需的日志级别为 ${level}。`,
+    `${files.length > MAX_NAMED_FILES ? `${number(files.length)} 个文件` : `${list(files)} `}中没有成员变更记录。${level ? `所需的日志级别为 ${level}。` : ''}`,
   untimed: (lines) => `${number(lines)} 行成员变更记录缺少时间，已忽略。`,
   clockStep: (file, line, backMs, addedMs) =>
     addedMs > 0

@@ -193,6 +193,9 @@ describe('words', () => {
     expect(describeMember(replay, 2, en)).toBe('c. Actual state: not known. In the other logs: dead in 1.')
     expect(describeLoggedCell(replay, 1, 2, en)).toBe('b about c: not known')
     expect(describeLoggedCell(replay, 0, 2, en)).toBe('a about c: dead, logged at 2025-03-04 09:00:14 UTC')
+    const unzoned = replayAt(2, { ...OUTAGE, unzoned: true })
+    expect(describeLoggedCell(unzoned, 0, 2, en)).toMatch(/09:00:14 \(as logged\)$/)
+    expect(describeLoggedCell(unzoned, 0, 2, zh)).toMatch(/09:00:14 （日志时间）$/)
   })
 
   test('exist for every kind of event, whatever its line leaves out', () => {

@@ -81,16 +81,21 @@ function FileNotes({ replay, imported }: PartProps) {
   const { logs, logFindings } = useMessages()
   const { files } = imported
   const skipped = skippedFiles(files)
-  const unused = files
-    .filter(({ usedLines, isSkipped }) => usedLines === 0 && !isSkipped)
-    .map(({ name }) => name)
+  const unused = files.filter(({ usedLines, isSkipped }) => usedLines === 0 && !isSkipped)
+  // No log level adds membership lines to the log of a kernel or of another program.
+  const needsLevel = unused.some((file) => file.system !== undefined)
   const untimed = files.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const { system } = replay.incident
   return (
     <>
       {skipped.length > 0 && <p className="hint">{logFindings.skipped(skipped)}</p>}
       {unused.length > 0 && (
-        <p className="import-note">{logs.unused(unused, LOG_SYSTEMS[system].logLevel)}</p>
+        <p className="import-note">
+          {logs.unused(
+            unused.map(({ name }) => name),
+            needsLevel ? LOG_SYSTEMS[system].logLevel : undefined,
+          )}
+        </p>
       )}
       {untimed > 0 && <p className="import-note">{logs.untimed(untimed)}</p>}
       {files.map(

@@ -96,7 +96,7 @@ function Clock({ replay }: ReplayProps) {
   )
   return (
     <div className="position" data-hold>
-      <b>{time}</b> <span>{`${date} ${zone(replay.incident.unzoned)}`}</span>
+      <b>{time}</b> <span>{replay.incident.unzoned ? date : `${date} ${zone()}`}</span>
     </div>
   )
 }

@@ -57,7 +57,8 @@ export function placeInTime(
     !(line.time.zone && lacksZone(line.time)) && (isAlike(line, isUnzoned) || confirmed.has(sourceOf(line)))
 
   // A line that has a zone can be placed once the events have one. Then the lines without a zone need theirs too.
-  const needsEvents = isAllLocal && unlike.some((line) => !fits(line, true))
+  const sharesZone = new Set([...localHosts].map((host) => zones?.get(host))).size === 1
+  const needsEvents = isAllLocal && sharesZone && unlike.some((line) => !fits(line, true))
   const open = lines.filter((line) => !fits(line, unzoned && !needsEvents))
   const needed = new Map<string, readonly Stamp[]>([
     ...(needsEvents ? [...localHosts].map((host) => [host, []] as const) : []),
