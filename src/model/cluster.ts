@@ -192,6 +192,8 @@ export interface Spread {
   /** The update's stamp; null while the member's next one is awaited. */
   readonly stamp: number | null
   readonly isRumour: boolean
+  /** Whether it is a rumour that no node spreads any more. */
+  hasDiedOut(): boolean
   /** Whether a node holds the update or a newer one. */
   has(node: number): boolean
   /** The number of rounds that the update took to reach a node; null if the node lacks it, or that is not known. */

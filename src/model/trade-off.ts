@@ -8,7 +8,7 @@ import type { Scenario } from '../sim/core/scenario.ts'
 import { clockAt } from '../sim/core/time/clock.ts'
 import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
 import type { FalsePositives } from '../sim/trace/queries/failure-record.ts'
-import { latestCrashAt, truthDuring } from '../sim/trace/queries/outages.ts'
+import { latestCrashAt, outagesAt, truthDuring } from '../sim/trace/queries/outages.ts'
 import { falsePositivesAbout, falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
 import { type HeadStart, headStartOf } from './head-start.ts'
 import { latestCrashIn } from './sampled/failures.ts'
@@ -35,6 +35,8 @@ export interface Detection {
   readonly headStart: HeadStart | null
   readonly hasRestarted: boolean
 }
+
+export type DetectionProgress = Pick<Detection, 'node' | 'ms' | 'counts' | 'isSampled'>
 
 export interface TradeOff {
   readonly scenario: Scenario
@@ -102,6 +104,18 @@ export function latestDetection(run: Run, member?: number, position = run.frame.
     wasPaused: tick > 0 && truthDuring(run.trace, node, tick - 1) === 'frozen',
     hasRestarted: endTick !== null,
   }
+}
+
+/** Returns the detection of each node that has crashed and is still down, in the order of the crashes. */
+export function openDetections(run: Run): DetectionProgress[] {
+  return outagesAt(run.trace, run.frame.tick)
+    .filter(({ kind, endTick }) => kind === 'crash' && endTick === null)
+    .map(({ node, tick, detectedTick, notice }) => ({
+      node,
+      ms: msBetween(run, tick, detectedTick),
+      counts: notice,
+      isSampled: false,
+    }))
 }
 
 function sampledTradeOff(run: Run, samples: RoundSamples): Figures {

@@ -17,7 +17,7 @@ test.each(lesson.questions)('question %$ is asked with the ring in sight and its
   expect(inFlight).toBe(0)
   const trace = traceOf(scenario, rounds)
   const { hasCrashes, undetected, firstMistake } = detectorPropertiesAt(trace, askedTick)
-  expect([undetected !== null, firstMistake]).toEqual([hasCrashes, null])
+  expect([undetected.length > 0, firstMistake]).toEqual([hasCrashes, null])
 })
 
 test('the question about accuracy ends with the false positive in the picture', () => {

@@ -27,7 +27,14 @@ test('every rule has a name of its own', () => {
 
 test('a killed member goes from listed to removed', async () => {
   const rules = await rulesUntil(open([{ at: 100, kind: 'kill', node: 0 }]), 80)
-  expect(rules).toEqual(['nothing-sent', 'member-listed', 'stamps-held', 'member-failed', 'member-removed'])
+  expect(rules).toEqual([
+    'nothing-sent',
+    'member-listed',
+    'stamps-held',
+    'member-failed',
+    'detected-at-once member-failed',
+    'member-removed',
+  ])
 })
 
 test('a choice comes before a followed update, that before a step, and that before the member', async () => {

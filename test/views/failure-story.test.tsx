@@ -58,7 +58,9 @@ test('a verdict that outlasts a restart is out of date, and no false positive', 
 test('the caption promises no news of a restarted node whose seed nodes are all down', async () => {
   const kills = [0, 1, 2, 3].map((node) => act('kill', 100, node))
   const run = open(OPENING, ...kills, act('restart', 600))
-  expect((await pageAt(run, 3000)).caption).toBe('n3 is back, but 1 of 1 node does not know that.')
+  expect((await pageAt(run, 3000)).caption).toBe(
+    'n3 knows only its seed nodes n0, n1, and n2, which are all down. So it cannot find the nodes that are running.',
+  )
 })
 
 test('a node restarts before it is detected', async () => {

@@ -161,7 +161,7 @@ describe('a paused node that is taken for dead', () => {
   test('is not called detected, and its return earns no tick', async () => {
     const run = await runAt(140, 1500, [{ ...PAUSE, forTicks: 85 }])
     expect(readTracedCluster(run, t).caption().text).toBe(
-      '4 of 4 nodes presume n4 dead, although it is only paused.',
+      '4 of 4 nodes presume n4 dead, although it is only paused. All at once: they compare the same timestamp with equal clocks.',
     )
     await drawAt(run, 250)
     expect(verdictsIn(run)).toEqual([])

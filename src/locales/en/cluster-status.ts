@@ -37,14 +37,15 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
     suspecting: 'A running node is suspected, and can still refute that.',
     leaving: 'A node has left, but some still list it.',
     healing: 'Some nodes that have not failed are not believed alive.',
-    overlooked: 'Not every node knows yet who is down.',
+    overlooked: 'Not every node knows who is down.',
     meeting: 'Some member lists are still incomplete.',
     /** Used when exactly one pair has not met. */
     unmet: (observer: number, member: number): string =>
-      `${nodeName(observer)} does not know ${nodeName(member)} yet.`,
+      `${nodeName(observer)} does not know ${nodeName(member)}.`,
     /** In a protocol that spreads a rumour and detects no failures. */
     heard: (have: number, up: number): string =>
       `${number(have)} of ${number(up)} nodes know the rumour. This protocol does not detect failures.`,
+    diedOut: 'Died out',
     /** The label of the count of running nodes, with the number that are impaired. */
     up: (frozen: number, slow: number, wrongClocks: number): string =>
       [
@@ -95,6 +96,8 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
       believers > 0
         ? `${nodeName(node)} went down ${time} ago, and ${number(believers)} ${plural(believers, 'node still believes', 'nodes still believe')} it alive.`
         : `${nodeName(node)} went down ${time} ago, and ${number(suspicious)} ${plural(suspicious, 'node only suspects', 'nodes only suspect')} it.`,
+    moreUndetected: (count: number): string =>
+      ` ${number(count)} more ${plural(count, 'crash is', 'crashes are')} not detected by all.`,
     accurate: 'Accuracy holds so far',
     inaccurate: 'Accuracy is violated',
     mistake: (

@@ -1,6 +1,12 @@
 /** The controls beside the picture and the two figures that they trade off, in English. */
+import { MAX_SHORT_LIST } from '../few-names.ts'
 import { nodeName } from '../node-name.ts'
 import type { ByName } from '../types.ts'
+
+function named(nodes: readonly number[]): string {
+  if (nodes.length > MAX_SHORT_LIST) return `the ${nodes.length} nodes`
+  return new Intl.ListFormat('en').format(nodes.map(nodeName))
+}
 
 /** The sliders' labels, by parameter. */
 const sliders: ByName<string> = {
@@ -45,8 +51,19 @@ export const enControls = {
     detecting: (node: number): string => `Have detected ${nodeName(node)}`,
     detectionSoFar: 'Detection so far',
     beforeRestart: 'Before its restart',
-    untilAll: (node: number): string => `from the crash until all presumed ${nodeName(node)} dead`,
-    presume: (node: number): string => `presume ${nodeName(node)} dead`,
+    untilAll: (nodes: readonly number[]): string =>
+      `from ${nodes.length > 1 ? 'each' : 'the'} crash until all presumed ${named(nodes)} dead`,
+    presume: (nodes: readonly number[]): string => `presume ${named(nodes)} dead`,
+    /** The other nodes that are down, where the figure's value is not theirs. */
+    others: {
+      each: (values: readonly (readonly [node: number, value: string])[]): string =>
+        values.map(([node, value]) => `${nodeName(node)}: ${value}`).join(' · '),
+      progress: (detected: number, all: number): string =>
+        `${all} other crashes: ${detected} detected by all`,
+      longest: (all: number, time: string): string => `${all} other crashes: up to ${time}`,
+      notRecorded: (nodes: readonly number[]): string =>
+        `not timed: ${nodes.length < MAX_SHORT_LIST ? named(nodes) : `${nodes.length} other crashes`}`,
+    },
     presumed: (node: number): string => `presumed ${nodeName(node)} dead`,
     showLast: 'Show the last detection',
     showOne: 'Show one',

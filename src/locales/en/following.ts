@@ -35,6 +35,8 @@ export const enFollowing = ({ number, plural, list }: Format) => {
       `${have(count, up)} it after ${rounds(elapsed)}.`,
     all: (up: number, update: string, took: number | null): string =>
       `All ${number(up)} have ${update}.${took === null ? '' : ` It took ${rounds(took)}.`}`,
+    diedOut: (count: number, up: number, neverHeard: boolean): string =>
+      `The rumour has died out. ${have(count, up)} it, and ${number(up - count)} ${neverHeard ? 'never heard it' : 'will not get it'}.`,
     peak: (count: number, up: number): string =>
       `Earlier, ${number(count)} had it${count > up ? `, but only ${number(up)} ${plural(up, 'is', 'are')} still up` : ''}.`,
     tells: (from: number, to: number, update: string): string =>

@@ -1,4 +1,6 @@
 /** The caption below the graph, and the words for wrong verdicts, in English. */
+
+import { firstNamed, MAX_SHORT_LIST } from '../few-names.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
@@ -14,6 +16,39 @@ export interface Failure {
   readonly suspicious: number
 }
 
+/** The members that are down or paused. */
+export interface Stopped {
+  readonly focus: number
+  readonly down: readonly number[]
+  readonly paused: readonly number[]
+}
+
+/** How the nodes that run stand to several that are down or paused. */
+export interface Failures extends Stopped {
+  /** The belief that is furthest from a verdict. `unlisted` if there is none, or no one count fits the verdicts. */
+  readonly belief: 'alive' | 'suspect' | 'dead' | 'removed' | 'unlisted'
+  /** How many nodes hold that belief. */
+  readonly count: number
+  /** Whether each of them holds it about all the members, about at least one, or about this one. */
+  readonly about: 'all' | 'some' | number
+  /** How many nodes know any of the members. */
+  readonly observers: number
+  /** Set if only one node runs. */
+  readonly survivor: number | null
+}
+
+/** `refused` is a clock so far ahead that its timestamps are rejected, and `fast` one that times heartbeats. */
+export type ClockEffect = 'ahead' | 'behind' | 'refused' | 'fast'
+
+/** The wrong verdicts between a node and its running peers. */
+export interface Accusations {
+  /** Whether the node holds them. Otherwise they are about it. */
+  readonly isAccuser: boolean
+  readonly count: number
+  readonly peers: number
+  readonly areRemoved: boolean
+}
+
 /** What the sides of a healed partition wait for. */
 const AWAITED = {
   nothing: 'Nodes soon stop contacting a member that they have declared dead.',
@@ -23,13 +58,27 @@ const AWAITED = {
   restart: 'The seed nodes that could bring the sides together are down.',
 }
 
-export const enNarration = ({ list, number, plural, seconds }: Format) => {
+export const enNarration = ({ exactSeconds, list, number, plural, seconds }: Format) => {
   const count = (amount: number, one: string, other: string): string =>
     `${number(amount)} ${plural(amount, one, other)}`
   const entries = (amount: number): string => (amount === 0 ? 'no entry' : count(amount, 'entry', 'entries'))
   const are = (amount: number): string => (amount > 1 ? 'are' : 'is')
   const named = (nodes: readonly number[], unit: string): string =>
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : list(nodes.map(nodeName))
+  /** Counts a group of nodes, unless all of them are among the `names`. */
+  const group = (nodes: readonly number[], names: readonly number[]): string => {
+    const own = nodes.filter((node) => names.includes(node)).map(nodeName)
+    if (own.length === nodes.length) return list(own)
+    return `${count(nodes.length, 'node', 'nodes')}${own.length > 0 ? ` (${own.join(', ')}, …)` : ''}`
+  }
+  const stopped = ({ focus, down, paused }: Stopped, pause = 'paused', about = focus): string => {
+    const names = firstNamed([focus, about, ...paused.slice(0, 1), ...down, ...paused])
+    const clause = (nodes: readonly number[], state: string): string[] =>
+      nodes.length > 0 ? [`${group(nodes, names)} ${are(nodes.length)} ${state}`] : []
+    return [...clause(down, 'down'), ...clause(paused, pause)].join(' and ')
+  }
+  const skew = (aheadMs: number): string =>
+    `${exactSeconds(Math.round(Math.abs(aheadMs) / 10) * 10)} ${aheadMs > 0 ? 'ahead' : 'behind'}`
   return {
     /** Verdicts that the member's actual state contradicts. */
     verdicts: {
@@ -104,6 +153,66 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         ]
         return `${nodeName(node)} is running, but ${clauses.filter(Boolean).join(' and ')}.`
       },
+      failures(failures: Failures): string {
+        const { belief, count: holders, about, observers, paused, survivor } = failures
+        const hasVerdict = belief === 'dead' || belief === 'removed'
+        const isWrong = hasVerdict && paused.some((node) => about === 'all' || about === node)
+        const member = typeof about === 'number' ? about : undefined
+        const what = stopped(failures, isWrong ? 'only paused' : 'paused', member)
+        const whom = member === undefined ? (about === 'all' ? 'them' : 'at least one') : nodeName(member)
+        // Tables and Matrix also show a paused node's list.
+        const unit = paused.length > 0 ? 'running node' : 'node'
+        const only = survivor === null ? null : nodeName(survivor)
+        const share = only ?? `${number(holders)} of ${count(observers, unit, `${unit}s`)}`
+        if (belief === 'unlisted')
+          return `${what}, and no running node lists ${member === undefined ? 'them' : whom} as alive.`
+        if (belief === 'alive')
+          return `${what}, but ${only ?? count(holders, unit, `${unit}s`)} still ${plural(holders, 'lists', 'list')} ${whom} as alive.`
+        if (belief === 'suspect')
+          return `${what}, and ${share} ${plural(holders, 'suspects', 'suspect')} ${whom}.`
+        const verdict =
+          belief === 'removed'
+            ? `${plural(holders, 'has', 'have')} removed ${whom}`
+            : `${plural(holders, 'presumes', 'presume')} ${whom} dead`
+        return `${what}, ${isWrong ? 'but' : 'and'} ${share} ${verdict}.`
+      },
+      undetectable(focus: number, down: readonly number[]): string {
+        const it = down.length > 1 ? 'them' : 'it'
+        return `${stopped({ focus, down, paused: [] })}, but no node knows ${it}, so none will detect that. Restart ${it}, play a few rounds, and kill ${it} again.`
+      },
+      atOnce: (areSeveral: boolean): string =>
+        `All at once: they compare the same ${areSeveral ? 'timestamps' : 'timestamp'} with equal clocks.`,
+      /** After a sentence about another member, there is no room for the seed nodes' names. */
+      stranded(node: number, seeds: readonly number[], knowsOnlySeeds: boolean, isBrief: boolean): string {
+        const names = isBrief || seeds.length > MAX_SHORT_LIST ? '' : ` ${list(seeds.map(nodeName))}`
+        const own = `its seed ${plural(seeds.length, 'node', 'nodes')}${names}`
+        const areDown = seeds.length > 1 ? 'are all down' : 'is down'
+        return knowsOnlySeeds
+          ? `${nodeName(node)} knows only ${own}, which ${areDown}.`
+          : `${nodeName(node)} has nobody left, and ${own} ${areDown}.`
+      },
+      cannotFind: 'So it cannot find the nodes that are running.',
+      wrongClock(node: number, aheadMs: number, effect: ClockEffect): string {
+        const clock = `${nodeName(node)}’s clock`
+        if (effect === 'fast') return `${clock} runs fast, so its timeouts end early.`
+        const result = {
+          ahead: 'the others’ timestamps look older to it',
+          behind: 'its timestamps look older to the others',
+          refused: 'the others reject its timestamps',
+        }
+        return `${clock} is ${skew(aheadMs)}, so ${result[effect]}.`
+      },
+      accusations({ isAccuser, count: wrong, peers, areRemoved }: Accusations): string {
+        const share = `${number(wrong)} of ${count(peers, 'running peer', 'running peers')}`
+        if (isAccuser) return areRemoved ? `It has removed ${share}.` : `It wrongly presumes ${share} dead.`
+        return areRemoved
+          ? `${share} ${plural(wrong, 'has', 'have')} wrongly removed it.`
+          : `${share} wrongly ${plural(wrong, 'presumes', 'presume')} it dead.`
+      },
+      observerClock: (node: number, aheadMs: number): string =>
+        `${nodeName(node)}’s clock is ${skew(aheadMs)}, so its timeouts end ${aheadMs > 0 ? 'early' : 'late'}.`,
+      formerClock: (node: number, aheadMs: number, hasExpired: boolean): string =>
+        `${nodeName(node)}’s clock was ${skew(aheadMs)}, so its last timestamp ${hasExpired ? 'expired' : 'expires'} ${aheadMs > 0 ? 'late' : 'early'}.`,
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious }: Failure): string => {
         const what = `${nodeName(node)} is ${isFrozen ? 'paused' : 'down'}`
         if (observers === 0) return `${what}, and no running node has an entry for it.`

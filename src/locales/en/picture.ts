@@ -31,6 +31,7 @@ export const enPicture = (format: Format) => ({
   lost: 'lost',
   timer: 'time left',
   notTold: 'running, not told yet',
+  neverTold: 'running, never told',
   thinks: (member: string, state: string): string => `thinks ${member} is ${state}`,
   timeout: (duration: string): string => `timeout ${duration}`,
   threshold: (value: string): string => `threshold φ ${value}`,

@@ -27,10 +27,11 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
     suspecting: '有运行中的节点被怀疑，它仍可反驳。',
     leaving: '有节点已离开，但仍在部分节点的列表中。',
     healing: '部分并未宕机的节点被误报为失效。',
-    overlooked: '部分节点尚未检测到已宕机的成员。',
-    meeting: '部分成员列表还不完整。',
-    unmet: (observer, member) => `${nodeName(observer)} 尚未发现 ${nodeName(member)}。`,
+    overlooked: '部分节点未检测到已宕机的成员。',
+    meeting: '部分成员列表不完整。',
+    unmet: (observer, member) => `${nodeName(observer)} 不知道 ${nodeName(member)}。`,
     heard: (have, up) => `${number(have)} / ${number(up)} 个节点已收到谣言。该协议不做故障检测。`,
+    diedOut: '已停止传播',
     up: (frozen, slow, wrongClocks) =>
       [
         '运行中',
@@ -66,11 +67,12 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
   },
   properties: {
     complete: '完备性目前成立',
-    pending: '完备性尚未满足',
+    pending: '完备性目前未满足',
     undetected: (node, believers, suspicious, time) =>
       believers > 0
         ? `${nodeName(node)} 已宕机 ${time}，仍有 ${number(believers)} 个节点认为它存活。`
         : `${nodeName(node)} 已宕机 ${time}，仍有 ${number(suspicious)} 个节点只是怀疑它。`,
+    moreUndetected: (count) => `另有 ${number(count)} 个宕机节点未被全体检测到。`,
     accurate: '准确性目前成立',
     inaccurate: '准确性已不成立',
     mistake: ({ observer, node, wasPaused }, round) =>

@@ -31,6 +31,8 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
     `${number(elapsed)} 轮后，${number(count)} / ${number(up)} 个节点已收到。`,
   all: (up, update, took) =>
     withSpaces`全部 ${number(up)} 个节点都已收到${update}${took === null ? '' : `，用了 ${number(took)} 轮`}。`,
+  diedOut: (count, up, neverHeard) =>
+    `谣言已停止传播。${number(count)} / ${number(up)} 个节点已收到，${number(up - count)} 个${neverHeard ? '始终没有收到' : '不会再收到'}。`,
   peak: (count, up) =>
     `此前最多有 ${number(count)} 个节点持有${count > up ? `，现在只剩 ${number(up)} 个未宕机` : ''}。`,
   tells: (from, to, update) => withSpaces`${nodeName(from)} 把${update}传给 ${nodeName(to)}。`,

@@ -33,7 +33,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       watched: '受监视',
       sent: '已发送',
       phases: ['未收到', '传播中', '已停止'],
-      phaseMeanings: ['尚未收到谣言（“易感”）', '正在传播谣言（“已感染”）', '知道谣言，但已停止传播'],
+      phaseMeanings: ['未收到谣言（“易感”）', '正在传播谣言（“已感染”）', '知道谣言，但已停止传播'],
       misses: (misses) => `连续 ${number(misses)} 次无效联系`,
       more: (count) => `另有 ${number(count)} 个`,
     },
@@ -58,7 +58,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       stream: '双线：TCP',
       dots: {
         informed: '已收到谣言',
-        uninformed: '尚未收到',
+        uninformed: '未收到',
       },
       states: {
         frozen: '暂停',

@@ -1,5 +1,6 @@
 /** The caption below the graph, and the words for wrong verdicts, in Chinese. */
-import type { enNarration } from '../en/narration.ts'
+import type { enNarration, Stopped } from '../en/narration.ts'
+import { firstNamed, MAX_SHORT_LIST } from '../few-names.ts'
 import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
@@ -17,13 +18,31 @@ const SUSPICIONS = ['可疑', '主观下线']
 /** Turns a stamp such as "心跳 3" into the statement "心跳为 3". */
 const stated = (stamp: string): string => stamp.replace(/ (?=-?\d)/, '为 ')
 
-export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNarration> => {
+export const zhNarration = ({
+  exactSeconds,
+  list,
+  number,
+  seconds,
+}: Format): ReturnType<typeof enNarration> => {
   const updated = (count: number): string =>
     count === 0 ? '没有条目被更新' : `更新了 ${number(count)} 个条目`
   const named = (nodes: readonly number[], unit: string): string =>
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : `${nodes.map(nodeName).join(' 和 ')} `
-  const share = (some: number, all: number): string =>
-    some === all && all > 1 ? `${number(all)} 个节点均` : `${number(all)} 个节点中有 ${number(some)} 个`
+  const share = (some: number, all: number, unit = '个节点'): string =>
+    some === all && all > 1 ? `${number(all)} ${unit}均` : `${number(all)} ${unit}中有 ${number(some)} 个`
+  const group = (nodes: readonly number[], names: readonly number[]): string => {
+    const own = nodes.filter((node) => names.includes(node)).map(nodeName)
+    if (own.length === nodes.length) return `${list(own)} `
+    return `${own.length > 0 ? `${own.join('、')} 等 ` : ''}${number(nodes.length)} 个节点`
+  }
+  const stopped = ({ focus, down, paused }: Stopped, pause = '已暂停', about = focus): string => {
+    const names = firstNamed([focus, about, ...paused.slice(0, 1), ...down, ...paused])
+    const clause = (nodes: readonly number[], state: string): string[] =>
+      nodes.length > 0 ? [group(nodes, names) + state] : []
+    return [...clause(down, '已宕机'), ...clause(paused, pause)].join('，')
+  }
+  const skew = (aheadMs: number): string =>
+    `${aheadMs > 0 ? '快' : '慢'}了 ${exactSeconds(Math.round(Math.abs(aheadMs) / 10) * 10)}`
   return {
     verdicts: {
       label: (state) =>
@@ -86,6 +105,57 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         ]
         return `${nodeName(node)} 仍在运行，但 ${clauses.filter(Boolean).join('，')}。`
       },
+      failures(failures) {
+        const { belief, count, about, observers, paused, survivor } = failures
+        const hasVerdict = belief === 'dead' || belief === 'removed'
+        const isWrong = hasVerdict && paused.some((node) => about === 'all' || about === node)
+        const member = typeof about === 'number' ? about : undefined
+        const what = stopped(failures, isWrong ? '只是暂停' : '已暂停', member)
+        const whom = member === undefined ? (about === 'all' ? '它们' : '其中至少一个') : nodeName(member)
+        const unit = paused.length > 0 ? '个运行中的节点' : '个节点'
+        const only = survivor === null ? null : `${nodeName(survivor)} `
+        const holders = `${isWrong ? '但 ' : ''}${only ?? share(count, observers, unit)}`
+        if (belief === 'unlisted')
+          return withSpaces`${what}，运行中的节点都不认为${member === undefined ? '它们' : whom}存活。`
+        if (belief === 'alive')
+          return withSpaces`${what}，但 ${only ?? `${number(count)} ${unit}`}仍认为${whom}存活。`
+        if (belief === 'suspect') return withSpaces`${what}，${holders}怀疑${whom}。`
+        return belief === 'removed'
+          ? withSpaces`${what}，${holders}已将${whom}移除。`
+          : withSpaces`${what}，${holders}判定${whom}失效。`
+      },
+      undetectable(focus, down) {
+        const it = down.length > 1 ? '它们' : '它'
+        return `${stopped({ focus, down, paused: [] })}，但没有节点知道${it}，因此不会被检测到。请重启${it}，运行几轮后再终止。`
+      },
+      atOnce: () => '判定同时发生：各节点的时间戳相同，时钟也一致。',
+      stranded(node, seeds, knowsOnlySeeds, isBrief) {
+        const names = isBrief || seeds.length > MAX_SHORT_LIST ? '' : list(seeds.map(nodeName))
+        const own = withSpaces`种子节点${names}`
+        return knowsOnlySeeds
+          ? withSpaces`${nodeName(node)} 只知道${own}，而${seeds.length > 1 ? '它们都' : '该节点'}已宕机。`
+          : withSpaces`${nodeName(node)} 的列表中已无存活成员，${own}也${seeds.length > 1 ? '都' : ''}已宕机。`
+      },
+      cannotFind: '因此它找不到其他运行中的节点。',
+      wrongClock(node, aheadMs, effect) {
+        const clock = `${nodeName(node)} 的时钟`
+        if (effect === 'fast') return `${clock}走得快，因此会提前超时。`
+        const result = {
+          ahead: '其他节点的时间戳在它看来更旧',
+          behind: '它的时间戳在其他节点看来更旧',
+          refused: '其他节点拒收它的时间戳',
+        }
+        return `${clock}${skew(aheadMs)}，因此${result[effect]}。`
+      },
+      accusations({ isAccuser, count, peers, areRemoved }) {
+        if (!isAccuser) return `${share(count, peers)}错误地${areRemoved ? '将它移除' : '判定它失效'}。`
+        const members = `${number(count)} / ${number(peers)} 个运行中的成员`
+        return areRemoved ? `它已移除 ${members}。` : `它错误地判定 ${members}失效。`
+      },
+      observerClock: (node, aheadMs) =>
+        `${nodeName(node)} 的时钟${skew(aheadMs)}，因此它会${aheadMs > 0 ? '提前' : '推迟'}判定超时。`,
+      formerClock: (node, aheadMs, hasExpired) =>
+        `${nodeName(node)} 的时钟此前${skew(aheadMs)}，因此最后的时间戳${hasExpired ? '' : '会'}${aheadMs > 0 ? '推迟' : '提前'}过期。`,
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious }) => {
         const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已宕机'}`
         if (observers === 0) return `${what}，运行中的节点都没有它的条目。`

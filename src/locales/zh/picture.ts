@@ -30,6 +30,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   timer: '剩余时间',
   notTold: '运行中，尚未得知',
   wall: '网络分区',
+  neverTold: '运行中，始终未得知',
   thinks: (member, state) => `认为 ${member} ${state}`,
   timeout: (duration) => `超时 ${duration}`,
   threshold: (value) => `阈值 φ ${value}`,

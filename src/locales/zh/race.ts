@@ -36,7 +36,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
   falsePositives: (text) => `${text} 次误报`,
   answer: {
     open: {
-      detect: (node) => `${nodeName(node)} 已宕机，两边都还没有全体检测到。`,
+      detect: (node) => `${nodeName(node)} 已宕机，两边都未全体检测到。`,
       forget: (node) => `${nodeName(node)} 已宕机，两边都还没有忘掉它。`,
       spread: () => '两边都还没有把更新传到所有节点。',
     },

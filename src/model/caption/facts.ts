@@ -27,7 +27,10 @@ import { actualSides } from '../simulated/sides.ts'
 import { readPlan } from '../traced/chosen-calls.ts'
 import type { StepReading } from '../traced/step.ts'
 import { createOutOfDateCheck, createVerdictCheck } from '../verdicts.ts'
+import { formerSkewOf, readWrongClock } from './clocks.ts'
+import { readFailures } from './failures.ts'
 import { readHealing } from './partition.ts'
+import { readStranded } from './stranded.ts'
 
 /** The facts of each kind of recording. `simulated` is what a trace and samples have in common. */
 export interface Recordings {
@@ -59,7 +62,12 @@ export function traceFacts(source: Source, t: Messages): Facts {
 }
 
 /** Between two rounds, the facts are still those of the earlier round's sample. */
-export function sampleFacts(source: Source, sample: RoundSample, counts: DetectionCounts): Facts {
+export function sampleFacts(
+  source: Source,
+  sample: RoundSample,
+  counts: DetectionCounts,
+  t: Messages,
+): Facts {
   const { run } = source
   const { node, detected } = counts
   const countBehind = (): number => {
@@ -70,7 +78,7 @@ export function sampleFacts(source: Source, sample: RoundSample, counts: Detecti
   }
   const samples: Simulated = {
     ...source,
-    ...readCommon(run, counts),
+    ...readCommon(source, counts, t),
     comeback: () =>
       detected > 0 && isRunning(run.frame, node) && countBehind() === detected
         ? { member: node, behind: detected, observers: countAware(counts) }
@@ -79,8 +87,15 @@ export function sampleFacts(source: Source, sample: RoundSample, counts: Detecti
   return { samples, simulated: samples }
 }
 
-function readCommon(run: Run, counts: DetectionCounts) {
+function readCommon(source: Source, counts: DetectionCounts, t: Messages) {
+  const { run } = source
   const sizes = once(() => sideSizes(actualSides(run)))
+  const isSplit = (): boolean => sizes().length > 1
+  // The caption has room for only one cause. Each of these is null if an earlier one, or a split, applies.
+  const formerSkew = once(() => (isSplit() ? null : formerSkewOf(source, counts.node)))
+  const wrongClock = once(() => (isSplit() || formerSkew() ? null : readWrongClock(source, counts.node)))
+  const hasClockOrSplit = (): boolean => Boolean(isSplit() || formerSkew() || wrongClock())
+  const stranded = once(() => (hasClockOrSplit() ? null : readStranded(run, counts, t)))
   return {
     topic: topicOf(run),
     /** The beliefs about the focus member. */
@@ -88,13 +103,19 @@ function readCommon(run: Run, counts: DetectionCounts) {
     downReason: counts.truth === 'down' ? run.frame.reason[counts.node] : null,
     /** The sizes of the network's sides. */
     sizes,
-    isSplit: () => sizes().length > 1,
+    isSplit,
+    failures: once(() => readFailures(run, counts)),
+    formerSkew,
+    wrongClock,
+    stranded,
+    hasCause: () => hasClockOrSplit() || stranded() !== null,
   }
 }
 
-function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
+function readTrace(source: Source, t: Messages) {
+  const { run, lists, reading, spread } = source
   const { frame } = run
-  const common = readCommon(run, detectionCountsOf(frame, topicOf(run).member))
+  const common = readCommon(source, detectionCountsOf(frame, topicOf(run).member), t)
   const { topic, counts, isSplit } = common
   const focus = topic.member
   const { caller, lastMove, cursorTick } = run.player.store.get()

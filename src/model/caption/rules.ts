@@ -10,6 +10,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { showsOpening } from '../../session/opening.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
+import { explicitMember } from '../../session/topic/topic-reducer.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
@@ -22,6 +23,7 @@ import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
 import { stepCaption } from '../traced/step-caption.ts'
 import { countExpiredOnResume, type Facts, type Recordings } from './facts.ts'
+import { areDetectedAtOnce, undetectableIn } from './failures.ts'
 import { describeCut } from './harmless.ts'
 import { countAcross, hasPartitionEnded, separateGroups } from './partition.ts'
 
@@ -112,6 +114,37 @@ const RULES = [
     return topic.kind === 'network' && isSplit() && join(t, t.narration.partitioned(sizes()), rest())
   }),
 
+  // A wrong clock
+  rule('clock-was-wrong', 'simulated', ({ counts, formerSkew }, t, rest) => {
+    const aheadMs = formerSkew()
+    return (
+      aheadMs !== null &&
+      join(t, rest(), t.narration.formerClock(counts.node, aheadMs, counts.believers === 0))
+    )
+  }),
+  rule('clock-wrong', 'simulated', ({ run, counts, topic, wrongClock }, t, rest) => {
+    const clock = wrongClock()
+    if (!clock) return null
+    const { node, aheadMs, effect, accusations } = clock
+    const cause = t.narration.wrongClock(node, aheadMs, effect)
+    if (!isRunning(run.frame, counts.node))
+      return join(t, rest(), effect === 'fast' ? cause : t.narration.observerClock(node, aheadMs))
+    const isFocusChosen = topic.kind !== 'run' || explicitMember(run.viewState.get()) !== null
+    if (node !== counts.node && isFocusChosen) return counts.detected > 0 && join(t, rest(), cause)
+    if (accusations) return join(t, cause, t.narration.accusations(accusations))
+    return node === counts.node && join(t, cause, rest())
+  }),
+
+  // A node whose seed nodes are all down
+  rule('seeds-down', 'simulated', ({ counts, stranded }, t, rest) => {
+    const alone = stranded()
+    if (!alone) return null
+    const isOther = alone.node !== counts.node
+    const cause = t.narration.stranded(alone.node, alone.seeds, alone.knowsOnlySeeds, isOther)
+    if (isOther) return join(t, rest(), cause)
+    return alone.hasOthers ? join(t, cause, t.narration.cannotFind) : cause
+  }),
+
   // What a pause or a partition has left behind
   rule('member-resumed', 'trace', ({ run, topic, isSplit }, t) => {
     const expired = isSplit() || topic.kind === 'network' ? 0 : countExpiredOnResume(run, topic.member)
@@ -151,6 +184,18 @@ const RULES = [
   // The focus member
   rule('protocol-status', 'trace', ({ run }, t) => {
     return presenterFor(run.protocol).describeStatus?.({ run, frame: run.frame, t })
+  }),
+  rule('never-known', 'simulated', ({ run, counts, hasCause }, t) => {
+    const members = hasCause() ? [] : undetectableIn(run, counts)
+    return members.length > 0 && t.narration.undetectable(counts.node, members)
+  }),
+  rule('detected-at-once', 'trace', ({ run, counts, failures, hasCause }, t, rest) => {
+    const isAtOnce = !hasCause() && areDetectedAtOnce(run, counts)
+    return isAtOnce && join(t, rest(), t.narration.atOnce(failures() !== null))
+  }),
+  rule('members-failed', 'simulated', ({ failures }, t) => {
+    const all = failures()
+    return all && t.narration.failures(all)
   }),
   // Tables and Matrix show a paused node's list, which the counts below leave out.
   rule('paused-uncounted', 'trace', ({ run: { frame }, counts }, t, rest) => {

@@ -2,7 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { countAware, countGivenUp } from '../../sim/trace/queries/detection.ts'
-import type { Detection } from '../trade-off.ts'
+import type { Detection, DetectionProgress } from '../trade-off.ts'
 import { compact, type Figure, NO_VALUE } from './figure.ts'
 
 /** A shorter time would read as 0.0 s. */
@@ -46,7 +46,11 @@ export function detectionFormat({ protocol, viewState }: Run, { format }: Messag
   return protocol.bySilence && viewState.get().story === null ? format.precisely : format.roughly
 }
 
-export function describeDetection(detection: Detection, t: Messages, formatTime = t.format.roughly): string {
+export function describeDetection(
+  detection: DetectionProgress,
+  t: Messages,
+  formatTime = t.format.roughly,
+): string {
   const { clusterStatus, format } = t
   const { ms, counts, isSampled } = detection
   // An upper bound must not be rounded down.

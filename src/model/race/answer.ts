@@ -142,6 +142,8 @@ function gainCharts(race: Race, t: Messages): BarChart[] {
   const bars = mapBoth(results, ({ progress }, side): Bar => {
     if (progress === null) return { value: 0, text: NO_VALUE }
     if (progress.ms !== null) return { value: progress.ms, text: times[side] as string }
+    // Nobody can detect the crash of a node that nobody knows.
+    if (progress.total === 0) return { value: 0, text: NO_VALUE }
     return { value: progress.elapsedMs, text: progress.isAbandoned ? never : unfinished, isOpen: true }
   })
   return [{ figure: 'time', title: titles[subject.goal], bars }]

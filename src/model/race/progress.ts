@@ -10,9 +10,8 @@ import { countUp } from '../../sim/trace/frame.ts'
 import { beliefHistoryOf } from '../../sim/trace/queries/belief-history.ts'
 import { countAware, countGivenUp } from '../../sim/trace/queries/detection.ts'
 import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
-import { isSpreadingRumour } from '../presenters/rumour.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
-import { isRumourOver } from '../simulated/rumour-end.ts'
+import { hasDiedOutAt } from '../simulated/rumour-end.ts'
 import { roundsToReachAll, spreadCurve } from '../simulated/spread-curve.ts'
 import { latestDetection } from '../trade-off.ts'
 
@@ -131,7 +130,7 @@ function spreadProgress(run: Run, update: Followed, position: number): Progress 
   const total = countUp(frameAt(trace, position))
   const rounds = roundsToReachAll(trace, curve, total)
   const ms = rounds === null ? null : rounds * runTimeBase(run).roundMs
-  const isRumourDead = hasDiedOut(run, position)
+  const isRumourDead = hasDiedOutAt(run, position)
   return {
     count: curve.now.count,
     total,
@@ -145,15 +144,4 @@ function spreadProgress(run: Run, update: Followed, position: number): Progress 
 function since(run: Run, startTick: number, position: number): Pick<Progress, 'startTick' | 'elapsedMs'> {
   const timeBase = runTimeBase(run)
   return { startTick, elapsedMs: clockAt(position, timeBase) - clockAt(startTick, timeBase) }
-}
-
-function hasDiedOut(run: Run, position: number): boolean {
-  const { trace, protocol, schedule } = run
-  if (!spreadsRumour(protocol)) return false
-  const maySpreadAt = (round: number): boolean => {
-    if (round < 0 || trace.missing({ from: round, to: round })) return true
-    const frame = frameAt(trace, round * trace.ticksPerRound)
-    return frame.up.some((up, node) => up === 1 && isSpreadingRumour(run, node, frame))
-  }
-  return isRumourOver(maySpreadAt, Math.floor(position / trace.ticksPerRound), schedule)
 }

@@ -85,7 +85,7 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
     },
     describe: (node) => describeNode(run, sample, lists, node, t),
     describePair: (pair) => describeVerdict(lists, pair, t),
-    caption: () => captionOf(sampleFacts({ run, lists, spread, reading: null }, sample, counts), t),
+    caption: () => captionOf(sampleFacts({ run, lists, spread, reading: null }, sample, counts, t), t),
   }
 }
 

@@ -59,7 +59,7 @@ export function sampledSpread(samples: History, followed: Followed): SampledSpre
  * Returns which nodes have the followed update, and since when; null if the samples are about another member. They
  * do not record who passed it to whom.
  */
-export function spreadInSamples({ samples, protocol }: Run, followed: Followed): Spread | null {
+export function spreadInSamples({ samples, protocol, schedule }: Run, followed: Followed): Spread | null {
   const now = samples?.current
   if (!samples || now?.member !== followed.member) return null
   const stamp = followedStamp(samples, followed)
@@ -71,6 +71,7 @@ export function spreadInSamples({ samples, protocol }: Run, followed: Followed):
     origin: followed.member,
     stamp,
     isRumour: spreadsRumour(protocol),
+    hasDiedOut: () => spreadsRumour(protocol) && hasDiedOut(samples, now, schedule),
     has,
     round(node) {
       if (!arrivals || !has(node)) return null

@@ -43,6 +43,9 @@ export function describeSpread(run: Run, spread: Spread, t: Messages): string {
   const progress = spread.progress()
   const took = hasLatecomer ? null : progress.took
   const peak = progress.counts.reduce((a, b) => Math.max(a, b), 0)
+  // A node that has restarted may have heard the rumour before.
+  if (holders.length < up && spread.hasDiedOut())
+    return following.diedOut(holders.length, up, !mayHaveForgotten(run, spread))
   const isRoundOver = samples !== null || frame.tick % trace.ticksPerRound === 0
   const elapsed = isRoundOver && holders.length < up ? spread.rounds : null
   const count = (what: string): string => {
@@ -63,6 +66,10 @@ export function describeSpread(run: Run, spread: Spread, t: Messages): string {
   const how =
     replied.length === 1 ? following.byReply(replied[0] as number) : following.manyByReply(replied.length)
   return [news, ...(replied.length > 0 ? [how] : []), reach(following.it)].join(t.steps.space)
+}
+
+function mayHaveForgotten({ frame }: Run, spread: Spread): boolean {
+  return frame.up.some((up, node) => up === 1 && !spread.has(node) && (frame.sinceTick[node] as number) > 0)
 }
 
 /** Describes the message that brings the update to one more node. */

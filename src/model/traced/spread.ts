@@ -9,6 +9,7 @@ import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { messageKey } from '../../sim/trace/reader.ts'
 import type { Spread } from '../cluster.ts'
 import type { NodePair } from '../presenters/presenter.ts'
+import { hasDiedOutAt } from '../simulated/rumour-end.ts'
 import { roundsToReachAll, spreadCurve } from '../simulated/spread-curve.ts'
 import { isChoosing } from './chosen-calls.ts'
 
@@ -24,6 +25,8 @@ export function tracedSpread(run: Run, { member, stamp, next }: Followed): Sprea
     origin: member,
     stamp: next && whole ? (first?.stamp ?? null) : stamp,
     isRumour: spreadsRumour(run.protocol),
+    // A script need not record who still spreads it.
+    hasDiedOut: () => !run.schedule.scenario.code && hasDiedOutAt(run, frame.tick),
     has: (node) => Boolean(infections[node]),
     round(node) {
       const infection = infections[node]

@@ -5,6 +5,7 @@ import { useCapabilities } from '../../model/capabilities.ts'
 import { countsFailures, tableFigures, traceFigures } from '../../model/figures/status.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import type { TablePresenter } from '../../model/presenters/tables/presenter.ts'
+import { readCluster } from '../../model/read.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
 import { isStorm } from '../../model/storm.ts'
 import { useLive } from '../../model/use-run.ts'
@@ -74,6 +75,7 @@ function TraceSummary({ run }: LiveProps) {
   const metrics = metricsOf(frame, sideSizes(actualSides(run)).length > 1, outOfDateAt(run.trace, frame.tick))
   const detects = detectsFailures(protocol)
   const condition = detects ? metrics.condition : null
+  const hasDiedOut = !detects && readCluster(run, t)?.spread?.hasDiedOut()
   return (
     <section className="belief-truth">
       <p className={`condition ${condition ?? ''}`}>
@@ -81,7 +83,8 @@ function TraceSummary({ run }: LiveProps) {
           <strong>
             <Icon name={ICONS[condition]} /> {truth.conditions[condition]}
           </strong>
-        )}{' '}
+        )}
+        {hasDiedOut && <strong>{truth.diedOut}</strong>}{' '}
         <span>
           {metrics.condition !== null && !detects
             ? truth.heard(informedIn(frame), metrics.up)

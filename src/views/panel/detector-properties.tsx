@@ -15,14 +15,16 @@ export function DetectorProperties({ run: handle }: RunProps) {
   const { properties: t, format } = useMessages()
   const { hasCrashes, undetected, firstMistake } = detectorPropertiesAt(run.trace, run.frame.tick)
   if (!hasCrashes && firstMistake === null) return null
+  const [oldest, ...others] = undetected
   const timeBase = runTimeBase(run)
   const since = (tick: number): string =>
     format.seconds(clockAt(run.frame.tick, timeBase) - clockAt(tick, timeBase))
   return (
     <ul className="detector-properties">
-      {undetected ? (
-        <Property icon="clock" status={t.pending} jump={() => run.player.revisit(undetected.tick + 1)}>
-          {t.undetected(undetected.node, undetected.believers, undetected.suspicious, since(undetected.tick))}
+      {oldest ? (
+        <Property icon="clock" status={t.pending} jump={() => run.player.revisit(oldest.tick + 1)}>
+          {t.undetected(oldest.node, oldest.believers, oldest.suspicious, since(oldest.tick)) +
+            (others.length > 0 ? t.moreUndetected(others.length) : '')}
         </Property>
       ) : (
         <Property icon="check" status={t.complete} />

@@ -251,3 +251,25 @@ slowTest.each(DETECTORS.map(({ name }) => name))(
   },
   TIMEOUT_MS,
 )
+
+test('several failures are all named, and the counts are said to be about the sampled member', async () => {
+  const run = openSampled({ nodes: 12, actions: [act('kill', 100, 1), act('kill', 100)] })
+  expect(await pageAt(run, 110)).toMatchObject({
+    caption: 'n1 and n3 are down, but 10 nodes still list n3 as alive.',
+    figures: expect.stringContaining('0 of 10 | presume n3 dead | not timed: n1'),
+  })
+})
+
+test.each([
+  [
+    [{ ...act('offset', 100), aheadMs: -6000 }],
+    /^n3’s clock is 6 s behind, .* 11 of 11 running peers .*wrongly/,
+  ],
+  [
+    [...[0, 1, 2, 3].map((node) => act('kill', 100, node)), act('restart', 400)],
+    /^n3 knows only its seed nodes n0, n1, and n2, which are all down/,
+  ],
+  [[act('kill', 0)], /^n3 is down, but no node knows it/],
+])('the caption names the cause after %j', async (actions, caption) => {
+  expect((await pageAt(openSampled({ nodes: 12, actions }), 450)).caption).toMatch(caption)
+})

@@ -4,7 +4,7 @@ import { standingFigure } from '../../../src/model/figures/false-positives.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { createOutOfDateCheck, createVerdictCheck } from '../../../src/model/verdicts.ts'
 import { topicOf } from '../../../src/session/topic/topic.ts'
-import { isSuspectedOrFailed, REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
+import { isSuspectedOrFailed, LIVE, REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'
 import type { Witness } from '../witness.ts'
@@ -36,6 +36,37 @@ function headStartNotes({ node, tick, lost, noticed, learned }, run, notes): str
   return isQuick ? [notes.nearlyTimedOut] : []
 }
 
+function valueByWitness({ tick, lost, opinions, isFinished }, run, format): string {
+  const { sure, aware } = tally(opinions)
+  const ms = isFinished ? msOf(Math.max(...lost.map(([, at]) => at)) - tick, run) : 0
+  if (ms === 0) return aware === 0 ? '–' : `${sure} of ${aware}`
+  return ms < 50 ? `${ms} ms` : format[run.protocol.bySilence ? 'precisely' : 'roughly'](ms)
+}
+
+/** Returns whom the figure is about, and its line about the other nodes that are down. */
+function othersOf(crash, witness: Witness, run, format): { whom: string; isShared?: boolean; line?: string } {
+  const whom = `n${crash.node}`
+  const others = crashesOf(witness).filter(({ node, endTick }) => node !== crash.node && endTick === null)
+  if (others.length === 0 || witness.truth.every((truth) => truth === 'down')) return { whom }
+  const value = (one) => valueByWitness(one, run, format)
+  const isUnderWay = !crash.isFinished && tally(crash.opinions).sure > 0
+  if (crash.endTick === null && !isUnderWay && others.every((one) => value(one) === value(crash))) {
+    const names = [crash, ...others].map(({ node }) => node).sort((a, b) => a - b)
+    const all = names.length > 3 ? `the ${names.length} nodes` : format.list(names.map((node) => `n${node}`))
+    return { whom: all, isShared: true }
+  }
+  if (others.length < 3) return { whom, line: others.map((one) => `n${one.node}: ${value(one)}`).join(' · ') }
+  const done = others.filter(({ isFinished }) => isFinished)
+  const wait = ({ tick, lost }) => Math.max(...lost.map(([, at]) => at)) - tick
+  const slowest = done.toSorted((a, b) => wait(a) - wait(b)).at(-1)
+  if (done.length < others.length)
+    return { whom, line: `${others.length} other crashes: ${done.length} detected by all` }
+  return {
+    whom,
+    line: `${others.length} other crashes: up to ${wait(slowest) === 0 ? '0 ms' : value(slowest)}`,
+  }
+}
+
 function detectionOf(witness: Witness, run, { controls, format }): string[] {
   const { notes } = controls.figures
   const { kind, member } = topicOf(run)
@@ -45,7 +76,9 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
   if (!crash || kind === 'network') return []
   const { node, tick, endTick, lost, opinions, isFinished } = crash
   const { sure, aware } = tally(opinions)
-  const count = ['Detection so far', aware === 0 ? '–' : `${sure} of ${aware}`, `presume n${node} dead`]
+  const value = valueByWitness(crash, run, format)
+  const { whom, isShared, line } = othersOf(crash, witness, run, format)
+  const count = [node, line, 'Detection so far', value, `presume ${whom} dead`]
   if (isFinished) {
     const ms = msOf(Math.max(...lost.map(([, at]) => at)) - tick, run)
     if (ms === 0) return [...count, notes.already]
@@ -53,9 +86,11 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
       (one) => one.node === node && one.kind === 'pause' && one.tick < tick && one.endTick === tick,
     )
     return [
+      node,
+      line,
       'Detection time',
-      ms < 50 ? `${ms} ms` : format[run.protocol.bySilence ? 'precisely' : 'roughly'](ms),
-      `from the crash until all presumed n${node} dead`,
+      value,
+      `from ${isShared ? 'each' : 'the'} crash until all presumed ${whom} dead`,
       ...(wasPaused ? [notes.fromCrash] : headStartNotes(crash, run, notes)),
     ]
   }
@@ -77,9 +112,10 @@ export const FIGURES: TextCheck = {
     const { member } = topicOf(run)
     const isPausedSuspect =
       witness.truth[member] === 'frozen' && tally(witness.opinionsOf(member)).suspect > 0
-    const [label, value, meaning, note] = detectionOf(witness, run, t)
+    const [node, line, label, value, meaning, note] = detectionOf(witness, run, t)
     return [
       ...(label ? [label, value, meaning] : []),
+      ...(line ? [line] : []),
       'False positives so far',
       `${t.format.number(mistakes)}${mistakes > 0 ? ' Show one' : ''}`,
       ...(mistakes > 0 || !label
@@ -88,7 +124,7 @@ export const FIGURES: TextCheck = {
       ...((suspicions > 0 || isPausedSuspect) && mistakes === 0 && !label
         ? [t.controls.figures.notAVerdict]
         : []),
-      ...(note ? [`Detection of ${meaning.match(/n\d+/)}: ${note}.`] : []),
+      ...(note ? [`Detection of n${node}: ${note}.`] : []),
     ].map(plain)
   },
 }
@@ -114,13 +150,17 @@ export const PROPERTIES: TextCheck = {
   should(witness, run, { properties, format }) {
     const [first] = mistakesOf(witness)
     if (!first && crashesOf(witness).length === 0) return []
-    const open = crashesOf(witness)
+    const [open, ...more] = crashesOf(witness)
       .map((crash) => ({ ...crash, ...tally(witness.opinionsOf(crash.node)) }))
-      .find(({ endTick, sure, aware }) => endTick === null && sure < aware)
+      .filter(({ endTick, sure, aware }) => endTick === null && sure < aware)
     const since = open && format.seconds(msOf(run.frame.tick - open.tick, run))
     return [
       open
-        ? [properties.pending, properties.undetected(open.node, open.live, open.suspect, since)]
+        ? [
+            properties.pending,
+            properties.undetected(open.node, open.live, open.suspect, since) +
+              (more.length > 0 ? properties.moreUndetected(more.length) : ''),
+          ]
         : properties.complete,
       first
         ? [properties.inaccurate, properties.mistake(first, Math.floor(first.tick / run.trace.ticksPerRound))]
@@ -164,6 +204,15 @@ const outOfDate: TextCheck = {
     ),
 }
 
+/** Puts the witness's count of the nodes that list a stopped member into a caption about several. */
+function severalByWitness(text: string, stopped: readonly number[], witness: Witness): string {
+  const lists = witness.pairs().filter(({ subject, belief }) => belief === LIVE && stopped.includes(subject))
+  const believers = new Set(lists.map(({ observer }) => observer)).size
+  if (believers === 0) return text.replace('still list', 'should no longer list')
+  if (!text.includes('still list')) return `${believers} still list a stopped member`
+  return text.replace(/\d+(?=( running)? nodes? still list)/, `${believers}`)
+}
+
 const caption: TextCheck = {
   name: 'the caption',
   says: (run, t) => [readTracedCluster(run, t).caption().text],
@@ -179,9 +228,16 @@ const caption: TextCheck = {
       )
       return `n${node} is back, but ${behind.length} of ${tally(witness.opinionsOf(+node)).aware}`
     }
-    return caption.says(run, t).map((text) =>
+    const stopped = witness.nodes.filter(
+      (node) =>
+        witness.truth[node] === 'frozen' ||
+        (witness.truth[node] === 'down' && ![3, 4].includes(witness.reason[node])),
+    )
+    const { text, rule } = readTracedCluster(run, t).caption()
+    if (rule.includes('members-failed')) return [severalByWitness(text, stopped, witness)]
+    return [text].map((text) =>
       text
-        .replace(/is down|has left|is paused|is running/, state)
+        .replace(/(?<!which |seed node (n\d+ )?)(is down|has left|is paused|is running)/, state)
         .replace(/\d+ of \d+(?= nodes? presumes? )/, `${sure} of ${aware}`)
         .replace(/\d+ of \d+(?= nodes? ha\w+ removed)/, `${witness.opinionsOf(focus)[REMOVED]} of ${aware}`)
         .replace(/\d+ of \d+(?= nodes? suspect)/, `${suspect} of ${aware}`)

@@ -136,7 +136,9 @@ test('after a kill the caption says who still lists the member, and then who pre
   await drawAt(run, 130)
   expect(readTracedCluster(run, en).caption().text).toBe('n3 is down, but 11 nodes still list it as alive.')
   await drawAt(run, 160)
-  expect(readTracedCluster(run, en).caption().text).toBe('n3 is down, and 11 of 11 nodes presume it dead.')
+  expect(readTracedCluster(run, en).caption().text).toBe(
+    'n3 is down, and 11 of 11 nodes presume it dead. All at once: they compare the same timestamp with equal clocks.',
+  )
 })
 
 test('a pull request with newer entries is not called a merge', async () => {
@@ -206,7 +208,10 @@ describe.each(someOf(WORKER_REGISTRY.protocols.filter(detectsFailures), 3).map((
           /(\d) of 5 nodes suspects? it, while (\d) presumes? it dead\.$/,
           () => [count(SUSPECT), count(DEAD)],
         ],
-        [/^n3 is down, and (\d) of 5 nodes presumes? it dead\.$/, () => [count(STALE, DEAD, REMOVED)]],
+        [
+          /^n3 is down, and (\d) of 5 nodes presumes? it dead\.(?: All at once.*)?$/,
+          () => [count(STALE, DEAD, REMOVED)],
+        ],
         [/^n3 is down, and (\d) of 5 nodes ha\w+ removed its entry\.$/, () => [count(REMOVED)]],
       ]
       for (let tick = 5; tick < 600; tick += 5) {

@@ -175,7 +175,7 @@ describe('a card', () => {
     const picture = await drawGraph(run)
     expect(cardsOf(picture).filter((card) => card.includes('n6 is alive'))).toHaveLength(10)
     expect(picture.input.cluster.caption().text).toBe(
-      'n6 is down, but 10 nodes still list it as alive. n0 is paused, and not counted.',
+      'n6 is down and n0 is paused, but 10 running nodes still list them as alive.',
     )
     run.viewState.dispatch({ type: 'select', node: 0 })
     for (const screen of Object.values(SCREENS))

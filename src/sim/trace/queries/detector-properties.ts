@@ -11,10 +11,11 @@ import { falsePositivesAt } from './verdicts.ts'
 
 export interface DetectorProperties {
   readonly hasCrashes: boolean
-  /** The oldest crash of a node that some running node still believes alive, or only suspects. */
-  readonly undetected:
-    | ({ readonly tick: number } & Pick<DetectionCounts, 'node' | 'believers' | 'suspicious'>)
-    | null
+  /** The crashes of nodes that some running node still believes alive, or only suspects. The oldest is first. */
+  readonly undetected: readonly ({ readonly tick: number } & Pick<
+    DetectionCounts,
+    'node' | 'believers' | 'suspicious'
+  >)[]
   /** The first false positive. */
   readonly firstMistake: (Judged & { readonly wasPaused: boolean }) | null
 }
@@ -27,12 +28,13 @@ export function detectorPropertiesAt(trace: Trace, position: number): DetectorPr
     wasPaused: truthDuring(trace, first.member, first.tick) === 'frozen',
   }
   const crashes = outagesAt(trace, position).filter(({ kind }) => kind === 'crash')
-  const hasCrashes = crashes.length > 0
-  for (const { node, tick } of crashes.filter(({ endTick }) => endTick === null)) {
-    // Gossip can bring back a member that all had given up, so this takes the present beliefs.
-    const { believers, suspicious } = detectionCountsOf(frameAt(trace, position), node)
-    if (believers + suspicious > 0)
-      return { hasCrashes, firstMistake, undetected: { node, tick, believers, suspicious } }
-  }
-  return { hasCrashes, firstMistake, undetected: null }
+  const open = crashes
+    .filter(({ endTick }) => endTick === null)
+    .map(({ node, tick }) => {
+      // Gossip can bring back a member that all had given up, so this takes the present beliefs.
+      const { believers, suspicious } = detectionCountsOf(frameAt(trace, position), node)
+      return { node, tick, believers, suspicious }
+    })
+  const undetected = open.filter(({ believers, suspicious }) => believers + suspicious > 0)
+  return { hasCrashes: crashes.length > 0, firstMistake, undetected }
 }

@@ -136,10 +136,8 @@ export function unreachedTag(input: SceneInput, taken: () => readonly Box[]): Sh
   if (cluster.motion !== 'still' || cluster.step || level === 'table' || layoutName === 'age') return []
   const unreached = unreachedNodes(input)
   if (unreached.length === 0) return []
-  const tag = textTag(
-    { text: t.picture.notTold, size: TAG_SIZE - 1, ink: 'okText', bold: true },
-    viewport.textScale,
-  )
+  const text = cluster.spread?.hasDiedOut() ? t.picture.neverTold : t.picture.notTold
+  const tag = textTag({ text, size: TAG_SIZE - 1, ink: 'okText', bold: true }, viewport.textScale)
   const middle = centroid(input.positions)
   const boxes = unreached.map((node) => {
     const position = positionOf(input, node)

@@ -10,7 +10,7 @@ function ringWith(...actions: readonly object[]) {
 }
 
 const kill = (node: number, at = 100) => ({ at, kind: 'kill', node })
-const QUIET = { hasCrashes: false, undetected: null, firstMistake: null }
+const QUIET = { hasCrashes: false, undetected: [], firstMistake: null }
 
 test('a crash is undetected until no running node believes the node alive', () => {
   const at = ringWith(kill(2))
@@ -18,7 +18,7 @@ test('a crash is undetected until no running node believes the node alive', () =
   expect(at(101)).toEqual({
     ...QUIET,
     hasCrashes: true,
-    undetected: { node: 2, tick: 100, believers: 7, suspicious: 0 },
+    undetected: [{ node: 2, tick: 100, believers: 7, suspicious: 0 }],
   })
   expect(at(300)).toEqual({ ...QUIET, hasCrashes: true })
 })
@@ -27,12 +27,13 @@ test('a crash that all only suspect is still undetected', () => {
   const scenario = scenarioOf({ protocol: 'swim', nodes: 5, actions: [kill(3, 200)] })
   const trace = traceOf(scenario, play(scenario, 30))
   const at = (tick: number) => detectorPropertiesAt(trace, tick).undetected
-  expect([at(270), at(600)]).toEqual([{ node: 3, tick: 200, believers: 0, suspicious: 4 }, null])
+  expect([at(270), at(600)]).toEqual([[{ node: 3, tick: 200, believers: 0, suspicious: 4 }], []])
 })
 
-test('the oldest undetected crash is named, until its node restarts', () => {
+test('the oldest undetected crash comes first, until its node restarts', () => {
   const at = ringWith(kill(4, 98), kill(3, 99), kill(2), { at: 250, kind: 'restart', node: 2 })
-  expect([110, 250, 300].map((tick) => at(tick).undetected?.node)).toEqual([4, 2, undefined])
+  const nodesAt = (tick: number) => at(tick).undetected.map(({ node }) => node)
+  expect([110, 250, 300].map(nodesAt)).toEqual([[4, 3, 2], [2], []])
 })
 
 test('a graceful leave is no crash', () => {

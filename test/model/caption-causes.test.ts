@@ -1,0 +1,265 @@
+/** The caption and the panel speak of every failure, and name the cause that is at work. */
+import { describe, expect, test } from 'vitest'
+import { en } from '../../src/locales/en.ts'
+import { zh } from '../../src/locales/zh.ts'
+import { readCluster } from '../../src/model/read.ts'
+import { ORIGINAL_SYSTEM } from '../../src/session/original-system.ts'
+import { drawGraph, textsOf } from '../support/graph.ts'
+import { drawAt, openLocalRun } from '../support/open-run.ts'
+import { FIGURES, PROPERTIES } from '../support/page-text/failures.tsx'
+import { plain } from '../support/page-text/render.tsx'
+import { scenarioOf } from '../support/play.ts'
+
+const params = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+const kills = (at, ...nodes) => nodes.map((node) => ({ at, kind: 'kill', node }))
+const restart = (at, node) => ({ at, kind: 'restart', node })
+const offset = (aheadMs, node = 2) => ({ at: 100, kind: 'offset', node, aheadMs })
+const drift = (ppt) => ({ at: 100, kind: 'drift', node: 2, ppt })
+const under = (protocol) => ({ protocol, params: {} })
+
+/** The last action's node is the topic, as it is after a click. */
+function open(actions, raw = {}, focus = actions.at(-1)?.node) {
+  const scenario = scenarioOf({ nodes: 5, params, actions, ...raw })
+  return openLocalRun(scenario, { viewState: focus === undefined ? {} : { focus, topic: 'member' } })
+}
+
+async function captionAt(run, tick, t = en) {
+  await drawAt(run, tick)
+  return plain(readCluster(run, t).caption().text)
+}
+
+async function storyOf(run, fromTick, toTick) {
+  const captions = new Set<string>()
+  for (let tick = fromTick; tick < toTick; tick += 5) captions.add(await captionAt(run, tick))
+  return [...captions].join('\n')
+}
+
+const AT_ONCE = 'All at once: they compare the same timestamp with equal clocks.'
+
+describe('several failures', () => {
+  const staggered = [...kills(100, 1), ...kills(130, 3)]
+  const withPause = [...kills(100, 1), { at: 100, kind: 'freeze', node: 3 }]
+
+  test.each([
+    [kills(100, 1, 3), 120, 'n1 and n3 are down, but 3 nodes still list them as alive.'],
+    [kills(100, 1, 3), 300, 'n1 and n3 are down, and 3 of 3 nodes have removed them.'],
+    [staggered, 180, 'n1 and n3 are down, but 3 nodes still list n3 as alive.'],
+    [staggered, 210, 'n1 and n3 are down, and 3 of 3 nodes presume them dead.'],
+    [withPause, 120, 'n1 is down and n3 is paused, but 3 running nodes still list them as alive.'],
+    [withPause, 300, 'n1 is down and n3 is only paused, but 3 of 3 running nodes have removed them.'],
+    [kills(100, 0, 1, 2, 3), 120, '4 nodes (n0, n1, n3, …) are down, but n4 still lists them as alive.'],
+    // n4 starts again after n1's crash, so it never knows n1.
+    [
+      [...kills(100, 1, 4), restart(300, 4), ...kills(400, 3)],
+      480,
+      'n1 and n3 are down, and no running node lists them as alive.',
+    ],
+    [
+      [{ at: 100, kind: 'leave', node: 1 }, ...kills(100, 3)],
+      120,
+      'n3 is down, but 3 nodes still list it as alive.',
+    ],
+  ])('after %j, the caption at tick %i', async (actions, tick, caption) => {
+    expect(await captionAt(open(actions), tick)).toBe(caption)
+  })
+
+  test('SWIM’s nodes suspect one member before the other', async () => {
+    const story = await storyOf(open(kills(200, 5, 7), { ...under('swim'), nodes: 12 }), 201, 460)
+    expect(story).toContain('n5 and n7 are down, but 10 nodes still list at least one as alive.')
+    expect(story).toContain('n5 and n7 are down, and 10 of 10 nodes suspect them.')
+    expect(story).toMatch(/n5 and n7 are down, and 10 of 10 nodes presume them dead\.$/)
+  })
+
+  test('Chinese counts and names them too', async () => {
+    expect(await captionAt(open(kills(100, 3, 4, 5, 6, 11), { nodes: 12 }), 120, zh)).toBe(
+      'n3、n4、n11 等 5 个节点已宕机，但 7 个节点仍认为它们存活。',
+    )
+  })
+
+  test.each([
+    [kills(100, 1, 3), 5, 120, 'Detection so far | 0 of 3 | presume n1 and n3 dead'],
+    [
+      kills(100, 1, 3),
+      5,
+      200,
+      'Detection time | 1.775 s | from each crash until all presumed n1 and n3 dead',
+    ],
+    [staggered, 5, 180, 'Detection so far | 0 of 3 | presume n3 dead | n1: 1.775 s'],
+    [
+      kills(100, 3, 4, 5, 6, 7, 8, 9, 10, 11),
+      12,
+      200,
+      'Detection time | 1.525 s | from the crash until all presumed n11 dead | 8 other crashes: up to 1.775 s',
+    ],
+  ])('after %j among %i nodes, the figure at tick %i', async (actions, nodes, tick, figure) => {
+    const run = open(actions, { nodes })
+    await drawAt(run, tick)
+    expect(FIGURES.says(run, en).join(' | ').split(' | False positives')[0]).toBe(figure)
+  })
+
+  test('completeness counts the other crashes', async () => {
+    const run = open(kills(100, 1, 3))
+    await drawAt(run, 120)
+    expect(PROPERTIES.says(run, en)[1]).toMatch(/^n1 went down .* 1 more crash is not detected by all\.$/)
+  })
+})
+
+describe('a wrong clock', () => {
+  const AHEAD = 'n2’s clock is 6 s ahead, so the others’ timestamps look older to it.'
+
+  test.each([
+    [[offset(6000)], 120, `${AHEAD} It has removed 4 of 4 running peers.`],
+    [
+      [offset(6000), ...kills(130, 2)],
+      300,
+      'n2 is down, but 4 nodes still list it as alive. n2’s clock was 6 s ahead, so its last timestamp expires late.',
+    ],
+    [
+      [offset(-3000)],
+      200,
+      'n2’s clock is 3 s behind, so its timestamps look older to the others. 4 of 4 running peers wrongly presume it dead.',
+    ],
+    [
+      [offset(-3000), ...kills(130, 3)],
+      220,
+      'n3 is down, but 1 node still lists it as alive. n2’s clock is 3 s behind, so its timeouts end late.',
+    ],
+    [
+      [drift(500)],
+      341,
+      'n2’s clock is 3 s ahead, so the others’ timestamps look older to it. It has removed 4 of 4 running peers.',
+    ],
+  ])('after %j, the caption at tick %i', async (actions, tick, caption) => {
+    expect(await captionAt(open(actions), tick)).toBe(caption)
+  })
+
+  test('is named in a link that chooses no member', async () => {
+    const run = openLocalRun(scenarioOf({ nodes: 5, params, actions: [offset(6000)] }))
+    expect(await captionAt(run, 120)).toBe(`${AHEAD} It has removed 4 of 4 running peers.`)
+  })
+
+  test('is named where its timestamps are rejected', async () => {
+    const run = open([offset(6000)], { params: { ...params, maxFutureMs: 1000 } })
+    expect(await captionAt(run, 200)).toMatch(
+      /^n2’s clock is 6 s ahead, so the others reject its timestamps\. 4 of 4/,
+    )
+  })
+
+  test('is named where it drifts enough to cut a heartbeat’s timeout short', async () => {
+    expect(await storyOf(open([drift(10_000)], under('heartbeats')), 101, 200)).toContain(
+      'n2’s clock runs fast, so its timeouts end early. It wrongly presumes',
+    )
+  })
+
+  test.each([
+    ['heartbeat counters', [offset(6000), ...kills(150, 2)], under('heartbeats')],
+    ['a harmless drift of heartbeat counters', [drift(100)], under('heartbeats')],
+    ['SWIM', [offset(-3000), ...kills(150, 2)], under('swim')],
+    ['a node that never wrote a timestamp with it', [offset(6000), ...kills(100, 2)], {}],
+    ['clocks that are all wrong in the same way', [0, 1, 2, 3, 4].map((node) => offset(500, node)), {}],
+  ])('is not blamed with %s', async (_, actions, raw) => {
+    expect(await storyOf(open(actions, raw), 101, 400)).not.toMatch(/’s clock/)
+  })
+})
+
+describe('seed nodes that are all down', () => {
+  const ALL_DOWN =
+    'n3 knows only its seed nodes n0, n1, and n2, which are all down. So it cannot find the nodes that are running.'
+  const joins = { at: 100, kind: 'join', node: 5, through: 0 }
+
+  test.each([{}, under('heartbeats'), under('swim')])('strand a restarted node under %j', async (raw) => {
+    expect(await captionAt(open([...kills(100, 0, 1, 2, 3), restart(400, 3)], raw), 700)).toBe(ALL_DOWN)
+  })
+
+  test('strand a newcomer, whichever node is the topic', async () => {
+    expect(await captionAt(open([...kills(100, 0), joins], { nodes: 6 }), 120)).toBe(
+      'n5 knows only its seed node n0, which is down. So it cannot find the nodes that are running.',
+    )
+    expect(await captionAt(open([joins, ...kills(100, 0)], { nodes: 6 }), 120)).toBe(
+      'n0 is down, but 4 nodes still list it as alive. n5 knows only its seed node, which is down.',
+    )
+  })
+
+  test('leave the last survivor with nobody', async () => {
+    expect(await captionAt(open(kills(100, 0, 1, 2, 3)), 200)).toBe(
+      '4 nodes (n0, n1, n3, …) are down, and n4 presumes them dead. n4 has nobody left, and its seed nodes are all down.',
+    )
+  })
+
+  test.each([
+    ['one of them runs', [...kills(100, 0, 1, 3), restart(400, 3)], {}],
+    ['the others still call the node', [...kills(100, 0, 1, 2), restart(120, 3)], {}],
+    ['the node is a seed node of the others', [...kills(100, 0, 1, 2, 3), restart(400, 0)], {}],
+    ['every node knows all addresses', [...kills(100, 0, 1, 2, 3), restart(400, 3)], under('all-to-all')],
+  ])('are not blamed if %s', async (_, actions, raw) => {
+    const { at } = actions.at(-1)
+    expect(await storyOf(open(actions, raw), at + 1, at + 100)).not.toContain('knows only')
+  })
+})
+
+describe('a kill before anyone knows the node', () => {
+  test('is never detected, and the caption’s advice works', async () => {
+    const run = open([...kills(0, 3), restart(400, 3), ...kills(440, 3)], ORIGINAL_SYSTEM)
+    expect(await storyOf(run, 1, 400)).toBe(
+      'n3 is down, but no node knows it, so none will detect that. Restart it, play a few rounds, and kill it again.',
+    )
+    expect(await captionAt(run, 700)).toContain('4 of 4 nodes have removed its entry')
+  })
+
+  test('is detected if its first message is on its way', async () => {
+    expect(await storyOf(open(kills(1, 3), ORIGINAL_SYSTEM), 2, 30)).not.toContain('none will detect')
+  })
+})
+
+describe('detection at the same moment', () => {
+  test.each([
+    [{}, 180],
+    [{ nodes: 12 }, 180],
+    [ORIGINAL_SYSTEM, 320],
+  ])('is explained under %j', async (raw, tick) => {
+    expect(await captionAt(open(kills(100, 3), raw), tick)).toContain(AT_ONCE)
+  })
+
+  test.each([
+    ['heartbeat counters', kills(100, 3), under('heartbeats')],
+    ['unequal clocks', [offset(100), ...kills(150, 3)], {}],
+    [
+      'a last timestamp that some never got',
+      [{ at: 80, kind: 'partition', members: '0', forTicks: 200 }, ...kills(100, 3)],
+      {},
+    ],
+    ['kills at different times', [...kills(100, 1), ...kills(130, 3)], {}],
+  ])('is not claimed with %s', async (_, actions, raw) => {
+    expect(await storyOf(open(actions, raw), actions.at(-1).at + 1, 450)).not.toContain('All at once')
+  })
+})
+
+describe('a rumour that has died out', () => {
+  const RUMOUR = { protocol: 'rumour', nodes: 12, params: { k: 1 } }
+  const tagsIn = async (run) =>
+    (await drawGraph(run)).scene.groups
+      .flatMap(({ shapes }) => textsOf(shapes))
+      .filter((text) => /told/.test(text))
+
+  test('is no longer awaited', async () => {
+    const run = open([], RUMOUR)
+    expect(await captionAt(run, 30)).not.toContain('died out')
+    expect(await tagsIn(run)).toEqual(['running, not told yet'])
+    expect(await captionAt(run, 200)).toBe('The rumour has died out. 9 of 12 have it, and 3 never heard it.')
+    expect(await tagsIn(run)).toEqual(['running, never told'])
+  })
+
+  test('stays dead after a kill, and a restarted node is not said never to have heard it', async () => {
+    const run = open([...kills(200, 8), restart(300, 8)], RUMOUR)
+    expect(await captionAt(run, 201)).toBe('The rumour has died out. 8 of 11 have it, and 3 never heard it.')
+    expect(await captionAt(run, 400)).toBe('The rumour has died out. 8 of 12 have it, and 4 will not get it.')
+  })
+
+  test.each([
+    ['a pause after its end', { at: 150, kind: 'freeze', node: 8 }, true],
+    ['a pause of a node that may have it in its inbox', { at: 1, kind: 'freeze', node: 8 }, false],
+    ['a restart of its origin, which is still to come', restart(300, 0), false],
+  ])('and %s', async (_, action, isOver) => {
+    expect((await captionAt(open([action], RUMOUR), 200)).includes('died out')).toBe(isOver)
+  })
+})
