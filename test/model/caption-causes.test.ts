@@ -43,6 +43,11 @@ describe('several failures', () => {
   test.each([
     [kills(100, 1, 3), 120, 'n1 and n3 are down, but 3 nodes still list them as alive.'],
     [kills(100, 1, 3), 300, 'n1 and n3 are down, and 3 of 3 nodes have removed them.'],
+    [
+      kills(100, 1, 3),
+      180,
+      'n1 and n3 are down, and 3 of 3 nodes presume them dead. All at once: same timestamps, equal clocks.',
+    ],
     [staggered, 180, 'n1 and n3 are down, but 3 nodes still list n3 as alive.'],
     [staggered, 210, 'n1 and n3 are down, and 3 of 3 nodes presume them dead.'],
     [withPause, 120, 'n1 is down and n3 is paused, but 3 running nodes still list them as alive.'],
@@ -77,12 +82,12 @@ describe('several failures', () => {
   })
 
   test.each([
-    [kills(100, 1, 3), 5, 120, 'Detection so far | 0 of 3 | presume n1 and n3 dead'],
+    [kills(100, 1, 3), 5, 120, 'Detection so far | 0 of 3 | presume n3 dead | same for n1'],
     [
       kills(100, 1, 3),
       5,
       200,
-      'Detection time | 1.775 s | from each crash until all presumed n1 and n3 dead',
+      'Detection time | 1.775 s | from the crash until all presumed n3 dead | same for n1',
     ],
     [staggered, 5, 180, 'Detection so far | 0 of 3 | presume n3 dead | n1: 1.775 s'],
     [
@@ -112,7 +117,7 @@ describe('a wrong clock', () => {
     [
       [offset(6000), ...kills(130, 2)],
       300,
-      'n2 is down, but 4 nodes still list it as alive. n2’s clock was 6 s ahead, so its last timestamp expires late.',
+      'n2 is down, but 4 nodes still list it as alive. n2’s clock was 6 s ahead, so its timestamp expires late.',
     ],
     [
       [offset(-3000)],

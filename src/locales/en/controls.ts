@@ -3,10 +3,8 @@ import { MAX_SHORT_LIST } from '../few-names.ts'
 import { nodeName } from '../node-name.ts'
 import type { ByName } from '../types.ts'
 
-function named(nodes: readonly number[]): string {
-  if (nodes.length > MAX_SHORT_LIST) return `the ${nodes.length} nodes`
-  return new Intl.ListFormat('en').format(nodes.map(nodeName))
-}
+const otherCrashes = (nodes: readonly number[]): string =>
+  nodes.length < MAX_SHORT_LIST ? nodes.map(nodeName).join(' and ') : `${nodes.length} other crashes`
 
 /** The sliders' labels, by parameter. */
 const sliders: ByName<string> = {
@@ -51,20 +49,19 @@ export const enControls = {
     detecting: (node: number): string => `Have detected ${nodeName(node)}`,
     detectionSoFar: 'Detection so far',
     beforeRestart: 'Before its restart',
-    untilAll: (nodes: readonly number[]): string =>
-      `from ${nodes.length > 1 ? 'each' : 'the'} crash until all presumed ${named(nodes)} dead`,
-    presume: (nodes: readonly number[]): string => `presume ${named(nodes)} dead`,
-    /** The other nodes that are down, where the figure's value is not theirs. */
+    untilAll: (node: number): string => `from the crash until all presumed ${nodeName(node)} dead`,
+    presume: (node: number): string => `presume ${nodeName(node)} dead`,
+    presumed: (node: number): string => `presumed ${nodeName(node)} dead`,
+    /** The other nodes that are down, beside the figure of one crash. */
     others: {
+      same: (nodes: readonly number[]): string => `same for ${otherCrashes(nodes)}`,
       each: (values: readonly (readonly [node: number, value: string])[]): string =>
         values.map(([node, value]) => `${nodeName(node)}: ${value}`).join(' · '),
-      progress: (detected: number, all: number): string =>
-        `${all} other crashes: ${detected} detected by all`,
-      longest: (all: number, time: string): string => `${all} other crashes: up to ${time}`,
-      notRecorded: (nodes: readonly number[]): string =>
-        `not timed: ${nodes.length < MAX_SHORT_LIST ? named(nodes) : `${nodes.length} other crashes`}`,
+      progress: (nodes: readonly number[], detected: number): string =>
+        `${otherCrashes(nodes)}: ${detected} detected by all`,
+      longest: (nodes: readonly number[], time: string): string => `${otherCrashes(nodes)}: up to ${time}`,
+      notTimed: (nodes: readonly number[]): string => `not timed: ${otherCrashes(nodes)}`,
     },
-    presumed: (node: number): string => `presumed ${nodeName(node)} dead`,
     showLast: 'Show the last detection',
     showOne: 'Show one',
     note: (node: number, note: string): string => `Detection of ${nodeName(node)}: ${note}.`,

@@ -180,8 +180,11 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
         const it = down.length > 1 ? 'them' : 'it'
         return `${stopped({ focus, down, paused: [] })}, but no node knows ${it}, so none will detect that. Restart ${it}, play a few rounds, and kill ${it} again.`
       },
+      /** A sentence about several members leaves less room. */
       atOnce: (areSeveral: boolean): string =>
-        `All at once: they compare the same ${areSeveral ? 'timestamps' : 'timestamp'} with equal clocks.`,
+        areSeveral
+          ? 'All at once: same timestamps, equal clocks.'
+          : 'All at once: they compare the same timestamp with equal clocks.',
       /** After a sentence about another member, there is no room for the seed nodes' names. */
       stranded(node: number, seeds: readonly number[], knowsOnlySeeds: boolean, isBrief: boolean): string {
         const names = isBrief || seeds.length > MAX_SHORT_LIST ? '' : ` ${list(seeds.map(nodeName))}`
@@ -212,7 +215,7 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
       observerClock: (node: number, aheadMs: number): string =>
         `${nodeName(node)}’s clock is ${skew(aheadMs)}, so its timeouts end ${aheadMs > 0 ? 'early' : 'late'}.`,
       formerClock: (node: number, aheadMs: number, hasExpired: boolean): string =>
-        `${nodeName(node)}’s clock was ${skew(aheadMs)}, so its last timestamp ${hasExpired ? 'expired' : 'expires'} ${aheadMs > 0 ? 'late' : 'early'}.`,
+        `${nodeName(node)}’s clock was ${skew(aheadMs)}, so its timestamp ${hasExpired ? 'expired' : 'expires'} ${aheadMs > 0 ? 'late' : 'early'}.`,
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious }: Failure): string => {
         const what = `${nodeName(node)} is ${isFrozen ? 'paused' : 'down'}`
         if (observers === 0) return `${what}, and no running node has an entry for it.`

@@ -1,10 +1,11 @@
 /** The controls beside the picture and the two figures that they trade off, in Chinese. */
 import type { enControls } from '../en/controls.ts'
 import { MAX_SHORT_LIST } from '../few-names.ts'
+import { withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
-const named = (nodes: readonly number[]): string =>
-  nodes.length > MAX_SHORT_LIST ? `这 ${nodes.length} 个节点` : ` ${nodes.map(nodeName).join('、')} `
+const otherCrashes = (nodes: readonly number[]): string =>
+  nodes.length < MAX_SHORT_LIST ? nodes.map(nodeName).join('、') : `另外 ${nodes.length} 个宕机节点`
 
 export const zhControls: typeof enControls = {
   label: '主要设置',
@@ -40,16 +41,16 @@ export const zhControls: typeof enControls = {
     detecting: (node) => `已检测到 ${nodeName(node)} 故障的节点`,
     detectionSoFar: '检测进度',
     beforeRestart: '重启之前',
-    untilAll: (nodes) => `从${nodes.length > 1 ? '各自' : ''}宕机到全体判定${named(nodes)}失效`,
-    presume: (nodes) => `判定${named(nodes)}失效`,
-    others: {
-      each: (values) => values.map(([node, value]) => `${nodeName(node)}：${value}`).join(' · '),
-      progress: (detected, all) => `另外 ${all} 个宕机节点：${detected} 个已被全体检测到`,
-      longest: (all, time) => `另外 ${all} 个宕机节点：最长 ${time}`,
-      notRecorded: (nodes) =>
-        `未计时：${nodes.length < MAX_SHORT_LIST ? named(nodes).trim() : `另外 ${nodes.length} 个宕机节点`}`,
-    },
+    untilAll: (node) => `从宕机到全体判定 ${nodeName(node)} 失效`,
+    presume: (node) => `判定 ${nodeName(node)} 失效`,
     presumed: (node) => `曾判定 ${nodeName(node)} 失效`,
+    others: {
+      same: (nodes) => withSpaces`${otherCrashes(nodes)}也是如此`,
+      each: (values) => values.map(([node, value]) => `${nodeName(node)}：${value}`).join(' · '),
+      progress: (nodes, detected) => `${otherCrashes(nodes)}：${detected} 个已被全体检测到`,
+      longest: (nodes, time) => `${otherCrashes(nodes)}：最长 ${time}`,
+      notTimed: (nodes) => `未计时：${otherCrashes(nodes)}`,
+    },
     showLast: '查看最后一次检测',
     showOne: '查看一例',
     note: (node, note) => `${nodeName(node)} 的故障检测：${note}。`,

@@ -6,7 +6,7 @@ import type { TradeOff } from '../trade-off.ts'
 import { describeDetection, detectionFigure, detectionFormat } from './detection.ts'
 import { describeTotal, standingFigure, totalFigure } from './false-positives.ts'
 import { compact, type Figure } from './figure.ts'
-import { crashesBeside } from './other-crashes.ts'
+import { describeOtherCrashes } from './other-crashes.ts'
 
 interface Results {
   readonly now: TradeOff
@@ -32,17 +32,16 @@ export function panelFigures(run: Run, { now, before }: Omit<Results, 'healthy'>
   }
   if (detection === null || showsStanding) return [total]
   const { node, ms, isSampled, hasRestarted } = detection
-  const { nodes, note } = crashesBeside(run, detection, t, formatTime)
   const progress = hasRestarted
     ? { label: figures.beforeRestart, meaning: figures.presumed(node) }
-    : { label: figures.detectionSoFar, meaning: figures.presume(nodes) }
+    : { label: figures.detectionSoFar, meaning: figures.presume(node) }
   const time = {
     ...detectionFigure(run, detection, t),
     label: ms ? t.compare.detectionTime : progress.label,
     prefix: ms && isSampled ? t.largeCluster.figures.atMost : null,
     value: describeDetection(detection, t, formatTime),
-    meaning: ms ? figures.untilAll(nodes) : progress.meaning,
-    notes: compact([earlier?.detection, note]),
+    meaning: ms ? figures.untilAll(node) : progress.meaning,
+    notes: compact([describeOtherCrashes(run, detection, t, formatTime), earlier?.detection]),
   }
   // A zero in small type needs no explanation.
   return [time, total.isWrong ? total : { ...total, meaning: undefined }]

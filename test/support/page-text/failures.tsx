@@ -43,28 +43,21 @@ function valueByWitness({ tick, lost, opinions, isFinished }, run, format): stri
   return ms < 50 ? `${ms} ms` : format[run.protocol.bySilence ? 'precisely' : 'roughly'](ms)
 }
 
-/** Returns whom the figure is about, and its line about the other nodes that are down. */
-function othersOf(crash, witness: Witness, run, format): { whom: string; isShared?: boolean; line?: string } {
-  const whom = `n${crash.node}`
+/** Returns the figure's line about the other nodes that are down. */
+function othersOf(crash, witness: Witness, run, format): string | null {
   const others = crashesOf(witness).filter(({ node, endTick }) => node !== crash.node && endTick === null)
-  if (others.length === 0 || witness.truth.every((truth) => truth === 'down')) return { whom }
+  if (others.length === 0 || witness.truth.every((truth) => truth === 'down')) return null
   const value = (one) => valueByWitness(one, run, format)
-  const isUnderWay = !crash.isFinished && tally(crash.opinions).sure > 0
-  if (crash.endTick === null && !isUnderWay && others.every((one) => value(one) === value(crash))) {
-    const names = [crash, ...others].map(({ node }) => node).sort((a, b) => a - b)
-    const all = names.length > 3 ? `the ${names.length} nodes` : format.list(names.map((node) => `n${node}`))
-    return { whom: all, isShared: true }
-  }
-  if (others.length < 3) return { whom, line: others.map((one) => `n${one.node}: ${value(one)}`).join(' · ') }
+  const nodes = others.map(({ node }) => node).sort((a, b) => a - b)
+  const whom =
+    nodes.length < 3 ? nodes.map((node) => `n${node}`).join(' and ') : `${nodes.length} other crashes`
+  if (crash.endTick === null && others.every((one) => value(one) === value(crash))) return `same for ${whom}`
+  if (others.length < 3) return others.map((one) => `n${one.node}: ${value(one)}`).join(' · ')
   const done = others.filter(({ isFinished }) => isFinished)
+  if (done.length < others.length) return `${whom}: ${done.length} detected by all`
   const wait = ({ tick, lost }) => Math.max(...lost.map(([, at]) => at)) - tick
   const slowest = done.toSorted((a, b) => wait(a) - wait(b)).at(-1)
-  if (done.length < others.length)
-    return { whom, line: `${others.length} other crashes: ${done.length} detected by all` }
-  return {
-    whom,
-    line: `${others.length} other crashes: up to ${wait(slowest) === 0 ? '0 ms' : value(slowest)}`,
-  }
+  return `${whom}: up to ${wait(slowest) === 0 ? '0 ms' : value(slowest)}`
 }
 
 function detectionOf(witness: Witness, run, { controls, format }): string[] {
@@ -77,8 +70,8 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
   const { node, tick, endTick, lost, opinions, isFinished } = crash
   const { sure, aware } = tally(opinions)
   const value = valueByWitness(crash, run, format)
-  const { whom, isShared, line } = othersOf(crash, witness, run, format)
-  const count = [node, line, 'Detection so far', value, `presume ${whom} dead`]
+  const line = othersOf(crash, witness, run, format)
+  const count = [line, 'Detection so far', value, `presume n${node} dead`]
   if (isFinished) {
     const ms = msOf(Math.max(...lost.map(([, at]) => at)) - tick, run)
     if (ms === 0) return [...count, notes.already]
@@ -86,11 +79,10 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
       (one) => one.node === node && one.kind === 'pause' && one.tick < tick && one.endTick === tick,
     )
     return [
-      node,
       line,
       'Detection time',
       value,
-      `from ${isShared ? 'each' : 'the'} crash until all presumed ${whom} dead`,
+      `from the crash until all presumed n${node} dead`,
       ...(wasPaused ? [notes.fromCrash] : headStartNotes(crash, run, notes)),
     ]
   }
@@ -112,7 +104,7 @@ export const FIGURES: TextCheck = {
     const { member } = topicOf(run)
     const isPausedSuspect =
       witness.truth[member] === 'frozen' && tally(witness.opinionsOf(member)).suspect > 0
-    const [node, line, label, value, meaning, note] = detectionOf(witness, run, t)
+    const [line, label, value, meaning, note] = detectionOf(witness, run, t)
     return [
       ...(label ? [label, value, meaning] : []),
       ...(line ? [line] : []),
@@ -124,7 +116,7 @@ export const FIGURES: TextCheck = {
       ...((suspicions > 0 || isPausedSuspect) && mistakes === 0 && !label
         ? [t.controls.figures.notAVerdict]
         : []),
-      ...(note ? [`Detection of n${node}: ${note}.`] : []),
+      ...(note ? [`Detection of ${meaning.match(/n\d+/)}: ${note}.`] : []),
     ].map(plain)
   },
 }
