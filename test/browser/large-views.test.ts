@@ -167,7 +167,7 @@ test('a pulled rumour is reported when it has died out', async ({ page }) => {
   const scenario = { protocol: 'rumour', nodes: 300, params: { exchange: 'pull' } }
   await openPage(page, linkTo('crowd', { scenario, round: 40 }))
   await expect(status(page)).toContainText('The rumour has died out', SLOW)
-  await expect(caption(page)).toContainText(/of 300 have it after 40 rounds|All 300 have the rumour/)
+  await expect(caption(page)).toContainText(/died out\. \d+ of 300 have it|All 300 have the rumour/)
 })
 
 test("while a round's messages are animated, the caption matches the dots below them", async ({ page }) => {

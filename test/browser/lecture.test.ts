@@ -119,7 +119,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await pair.locator(node(1)).first().click()
   await button('Kill n1').click()
   await playRounds(12)
-  await expect(captions).toContainText([/^n1 is down/, /^n1 is down/])
+  await expect(captions).toContainText([/^n1 and n3 are down/, /^n1 and n3 are down/])
   await expect(pair.locator('.standing')).toContainText([/, after /, /, after /])
   await expect(notes).toContainText('Cannot repeat 2 chosen calls')
   await saveFrame('kill-in-both')

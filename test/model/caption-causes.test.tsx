@@ -4,10 +4,11 @@ import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { readCluster } from '../../src/model/read.ts'
 import { ORIGINAL_SYSTEM } from '../../src/session/original-system.ts'
+import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
 import { drawGraph, textsOf } from '../support/graph.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { FIGURES, PROPERTIES } from '../support/page-text/failures.tsx'
-import { plain } from '../support/page-text/render.tsx'
+import { markupOf, plain } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
 
 const params = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
@@ -252,6 +253,9 @@ describe('a rumour that has died out', () => {
     expect(await tagsIn(run)).toEqual(['running, not told yet'])
     expect(await captionAt(run, 200)).toBe('The rumour has died out. 9 of 12 have it, and 3 never heard it.')
     expect(await tagsIn(run)).toEqual(['running, never told'])
+    expect(plain(markupOf(<ClusterSummary run={run} />, en))).toMatch(
+      /^Died out 9 of 12 nodes know the rumour/,
+    )
   })
 
   test('stays dead after a kill, and a restarted node is not said never to have heard it', async () => {
