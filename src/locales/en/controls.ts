@@ -1,6 +1,10 @@
 /** The controls beside the picture and the two figures that they trade off, in English. */
+import { MAX_SHORT_LIST } from '../few-names.ts'
 import { nodeName } from '../node-name.ts'
 import type { ByName } from '../types.ts'
+
+const otherCrashes = (nodes: readonly number[]): string =>
+  nodes.length < MAX_SHORT_LIST ? nodes.map(nodeName).join(' and ') : `${nodes.length} other crashes`
 
 /** The sliders' labels, by parameter. */
 const sliders: ByName<string> = {
@@ -48,6 +52,16 @@ export const enControls = {
     untilAll: (node: number): string => `from the crash until all presumed ${nodeName(node)} dead`,
     presume: (node: number): string => `presume ${nodeName(node)} dead`,
     presumed: (node: number): string => `presumed ${nodeName(node)} dead`,
+    /** The other nodes that are down, beside the figure of one crash. */
+    others: {
+      same: (nodes: readonly number[]): string => `same for ${otherCrashes(nodes)}`,
+      each: (values: readonly (readonly [node: number, value: string])[]): string =>
+        values.map(([node, value]) => `${nodeName(node)}: ${value}`).join(' · '),
+      progress: (nodes: readonly number[], detected: number): string =>
+        `${otherCrashes(nodes)}: ${detected} detected by all`,
+      longest: (nodes: readonly number[], time: string): string => `${otherCrashes(nodes)}: up to ${time}`,
+      notTimed: (nodes: readonly number[]): string => `not timed: ${otherCrashes(nodes)}`,
+    },
     showLast: 'Show the last detection',
     showOne: 'Show one',
     note: (node: number, note: string): string => `Detection of ${nodeName(node)}: ${note}.`,

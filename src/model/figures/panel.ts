@@ -6,6 +6,7 @@ import type { TradeOff } from '../trade-off.ts'
 import { describeDetection, detectionFigure, detectionFormat } from './detection.ts'
 import { describeTotal, standingFigure, totalFigure } from './false-positives.ts'
 import { compact, type Figure } from './figure.ts'
+import { describeOtherCrashes } from './other-crashes.ts'
 
 interface Results {
   readonly now: TradeOff
@@ -40,7 +41,7 @@ export function panelFigures(run: Run, { now, before }: Omit<Results, 'healthy'>
     prefix: ms && isSampled ? t.largeCluster.figures.atMost : null,
     value: describeDetection(detection, t, formatTime),
     meaning: ms ? figures.untilAll(node) : progress.meaning,
-    notes: compact([earlier?.detection]),
+    notes: compact([describeOtherCrashes(run, detection, t, formatTime), earlier?.detection]),
   }
   // A zero in small type needs no explanation.
   return [time, total.isWrong ? total : { ...total, meaning: undefined }]
