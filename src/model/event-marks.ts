@@ -52,7 +52,8 @@ export function timelineMarks(
     if (first.kind === 'down') ended.delete(endKey(first))
     if (together === 0) return []
     const content =
-      more.length === 0 ? eventMark(first, t, together, timeBase) : falsePositivesMark([first, ...more], t)
+      revivalMark([first, ...more], t) ??
+      (more.length === 0 ? eventMark(first, t, together, timeBase) : falsePositivesMark([first, ...more], t))
     return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick, event: first }]
   })
 }
@@ -69,6 +70,14 @@ export function isSuspicion(item: LogEvent): boolean {
 }
 
 type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
+
+/** Marks the entries that come back although their members are not running. */
+function revivalMark(items: readonly LogEvent[], { happened }: Messages): MarkContent | null {
+  const nodes = new Set(items.flatMap((item) => ('stopped' in item ? [item.node] : [])))
+  const [node] = nodes
+  if (node === undefined) return null
+  return { look: 'alarm', icon: 'undo', text: happened.entryBack(nodes.size, node), rank: 2 }
+}
 
 function falsePositivesMark(items: readonly LogEvent[], { transport }: Messages): MarkContent | null {
   const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))

@@ -95,7 +95,7 @@ export class Witness {
   /** For each message in flight, its sender's table just after sending it. */
   readonly carried = new Map<string, readonly number[]>()
   readonly facts: Fact[] = []
-  /** A convergence ends because a node that is down is believed alive. Only the page reports these. */
+  /** A stopped node is believed alive after its removal, or after a convergence. Only the page reports these. */
   readonly revivals: Fact[] = []
   /** A node raised its own stamp while it read a message. Only the page reports these, and only of incarnation numbers. */
   readonly refutations: Fact[] = []
@@ -351,7 +351,8 @@ export class Witness {
     if (observer === subject || this.truth[observer] !== 'up') return
     const judged = { tick: this.tick, node: subject, observer, to }
     if (this.truth[subject] !== 'up') {
-      if (this.converged && to === LIVE) this.revivals.push({ ...judged, what: 'revived' })
+      if (to === LIVE && (this.converged || from === REMOVED))
+        this.revivals.push({ ...judged, what: this.truth[subject] === 'down' ? 'revived' : 'revived-paused' })
       this.detections.push({ ...judged, after: this.facts.length })
       this.tellAll(judged)
       return

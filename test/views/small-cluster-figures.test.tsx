@@ -41,8 +41,8 @@ const textOf = (part) => textsOf(part, t, />([^<]+)</g).join(' | ')
 test('the log says when a dead member is listed as alive again', async () => {
   const run = await runTo(310, ZOMBIE)
   const [newest] = textsOf(<EventLog run={run} />, t, /<li[ >](.*?)<\/li>/g)
-  expect(newest).toContain('believes n3 is alive again, although it is down')
-  expect(publicEventsOf(run.trace, run.schedule, run.protocol).some(({ isDown }) => isDown)).toBe(false)
+  expect(newest).toContain('4 nodes believe n3 is alive again, although it is down')
+  expect(publicEventsOf(run.trace, run.schedule, run.protocol).some(({ stopped }) => stopped)).toBe(false)
 })
 
 test('a node counts only once it has joined', async () => {

@@ -57,7 +57,15 @@ export const enEvents = ({ number, plural }: Format) => ({
       count === 1
         ? `${nodeName(node)} refutes what is said of it`
         : `${number(count)} nodes refute what is said of them`,
-    stillDown: (what: string): string => `${what}, although it is down`,
+    stillStopped: {
+      down: (what: string, members: number): string =>
+        `${what}, although ${plural(members, 'it is', 'they are')} down`,
+      paused: (what: string, members: number): string =>
+        `${what}, although ${plural(members, 'it is', 'they are')} paused`,
+    },
+    /** On the timeline. `node` is named if it is the only one. */
+    entryBack: (count: number, node: number): string =>
+      count === 1 ? `${nodeName(node)}’s entry is back` : `${number(count)} nodes’ entries are back`,
     onlyPaused: (what: string): string => `${what}, although it is only paused`,
     joined: (sentences: readonly string[]): string => `${sentences.join('; ')}.`,
     isFirst,

@@ -55,7 +55,11 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     agreed: '已收敛：所有判断均正确',
     recovery: '错误的判断已全部纠正',
     refuted: (count, node) => `${count === 1 ? `${nodeName(node)} ` : `${number(count)} 个节点`}发出反驳`,
-    stillDown: (what) => `${what}，但它其实已宕机`,
+    stillStopped: {
+      down: (what, members) => `${what}，但${members === 1 ? '它' : '它们'}其实已宕机`,
+      paused: (what, members) => `${what}，但${members === 1 ? '它' : '它们'}其实已暂停`,
+    },
+    entryBack: (count, node) => `${count === 1 ? `${nodeName(node)} ` : `${number(count)} 个节点`}的条目重现`,
     onlyPaused: (what) => `${what}，但它只是暂停`,
     joined: (sentences) => `${sentences.join('；')}。`,
     isFirst,

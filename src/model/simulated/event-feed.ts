@@ -56,7 +56,6 @@ export function useEventFeed(run: Run | null): EventFeed | null {
         const passing = line.filter(isMinorEvent)
         if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), t)
         if ('isOnlyPaused' in item) return t.happened.onlyPaused(describeEvent(item, t))
-        if ('isDown' in item) return t.happened.stillDown(describeEvent(item, t))
         if (!('activeFault' in item)) return describeEvent(item, t)
         const what = actionLabel(t.faultMessages, item.activeFault.action, runTimeBase(run))
         return item.kind === 'fault-begun' ? what : t.happened.over(what)
@@ -126,7 +125,8 @@ export function describeTransientEvents(
   isCut: boolean,
   { happened, views }: Pick<Messages, 'happened' | 'views'>,
 ): string {
-  const [{ kind, node, observer, to }] = items
+  const [first] = items
+  const { kind, node, observer, to } = first
   const { again, doubted, falseAlarm, cutOff } = happened
   const nodes = new Set(items.map((item) => item.node)).size
   const observers = new Set(items.map((item) => item.observer)).size
@@ -136,7 +136,10 @@ export function describeTransientEvents(
     return observers === 1 ? by(observer, nodes) : all(nodes, entries)
   }
   if (kind === 'refuted') return happened.refuted(nodes, node)
-  if (kind === 'recovered') return phrase(again.one(observer, node), again)
+  if (first.kind === 'recovered') {
+    const revival = phrase(again.one(observer, node), again)
+    return first.stopped ? happened.stillStopped[first.stopped](revival, nodes) : revival
+  }
   const what = phrase(views.believes[beliefName(to)](observer, node), doubted)
   if (isCut) return cutOff(what)
   return items.some((item) => isFailed(item.to)) ? falseAlarm(what) : happened.wrongSuspicion(what)

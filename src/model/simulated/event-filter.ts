@@ -29,7 +29,7 @@ const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>
 
 export function eventIcon(item: LogEvent): IconName {
   if (item.kind === 'fault-begun') return faultIcon(item.activeFault.fault)
-  if ('isOnlyPaused' in item || 'isDown' in item || ('wrongly' in item && item.wrongly)) return 'alarm'
+  if ('isOnlyPaused' in item || 'stopped' in item || ('wrongly' in item && item.wrongly)) return 'alarm'
   if ('isRecovery' in item) return ICONS.recovered
   return isSuspicion(item) ? 'eye' : ICONS[item.kind]
 }

@@ -17,7 +17,7 @@ export interface ExpectedLine {
 /** A fact that can occur in large numbers at once. */
 type Passing = Fact & { readonly node: number; readonly observer: number; readonly to: number }
 
-const PASSING = ['false-alarm', 'wrongly-declared', 'refuted', 'recovered']
+const PASSING = ['false-alarm', 'wrongly-declared', 'refuted', 'recovered', 'revived', 'revived-paused']
 
 /** Returns the lines of the event log, ordered by their first items. */
 export function linesByWitness(witness: Witness, run: Run, t: Messages): readonly ExpectedLine[] {
@@ -32,8 +32,6 @@ export function linesByWitness(witness: Witness, run: Run, t: Messages): readonl
   const describe = (group: readonly Fact[]): string => {
     const [first] = group as [Fact]
     if (isRecovery(witness, facts, first, isCutOff)) return t.happened.recovery
-    if (first.what === 'revived')
-      return t.happened.stillDown(t.happened.again.one(first.observer, first.node))
     const text = inWords(group, witness, isCutOff, t)
     return !PASSING.includes(first.what) && isOnlyPaused(witness, first) ? t.happened.onlyPaused(text) : text
   }
@@ -140,6 +138,8 @@ export function marksByWitness(
   return new Set(
     groupsOf(pageFactsOf(witness, run)).map((group) => {
       const [{ what, tick, node = -1, observer = -1, to = null, reason }] = group as [Fact]
+      if (what.startsWith('revived'))
+        return `${tick}: ${happened.entryBack(new Set(group.map((fact) => fact.node)).size, node)}`
       const alarms = new Set(group.flatMap((fact) => (fact.what === 'false-alarm' ? [fact.node] : [])))
       const [alarmed] = alarms
       if (alarmed !== undefined && !group.some((fact) => fact.to === SUSPECT))
@@ -196,10 +196,10 @@ function groupsOf(
   const close = (): void => {
     const all = passing
     const sortOf = (fact: Passing): number =>
-      ({ recovered: 0, refuted: 3 })[fact.what] ?? (isCutOff(fact) ? 1 : 2)
+      ({ recovered: 0, refuted: 3, revived: 4, 'revived-paused': 5 })[fact.what] ?? (isCutOff(fact) ? 1 : 2)
     const inOrder = (some) => some.toSorted(([a], [b]) => all.indexOf(a) - all.indexOf(b))
     const stars = inOrder(
-      [0, 1, 2, 3].flatMap((sort) => starsOf(all.filter((fact) => sortOf(fact) === sort))),
+      [0, 1, 2, 3, 4, 5].flatMap((sort) => starsOf(all.filter((fact) => sortOf(fact) === sort))),
     )
     // The last word on an entry must follow every group that speaks of that entry.
     const placeOf = (fact: Passing, own: number): number => {
@@ -260,7 +260,7 @@ function manyInWords(
   const judges = new Set(facts.map(({ observer }) => observer)).size
   const entries = new Set(facts.map(({ observer, node }) => `${observer} ${node}`)).size
   if (first.what === 'refuted') return happened.refuted(judged, first.node)
-  const isOver = first.what === 'recovered'
+  const isOver = first.what === 'recovered' || first.what.startsWith('revived')
   const many = isOver ? again : doubted
   const what = (): string => {
     if (judged > 1) return judges > 1 ? many.all(judged, entries) : many.by(first.observer, judged)
@@ -268,6 +268,8 @@ function manyInWords(
     if (isOver) return again.one(first.observer, first.node)
     return views.believes[beliefName(first.to)](first.observer, first.node)
   }
+  if (first.what === 'revived') return happened.stillStopped.down(what(), judged)
+  if (first.what === 'revived-paused') return happened.stillStopped.paused(what(), judged)
   if (isOver) return what()
   if (isCutOff(first)) return cutOff(what())
   return facts.every(({ to }) => to === SUSPECT) ? happened.wrongSuspicion(what()) : falseAlarm(what())

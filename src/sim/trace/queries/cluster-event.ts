@@ -22,8 +22,8 @@ export type ClusterEvent =
   | (ByAll & { readonly kind: 'all-noticed' | 'all-declared'; readonly wrongly: boolean })
   /** A false positive: a running node is no longer believed live. */
   | (Judged & { readonly kind: 'false-alarm' })
-  /** The node is believed live again. Only the page's own log has this for a node that `isDown`. */
-  | (Judged & { readonly kind: 'recovered'; readonly isDown?: true })
+  /** The node is believed live again. Only the page's own log has this for a node that is `stopped`. */
+  | (Judged & { readonly kind: 'recovered'; readonly stopped?: 'down' | 'paused' })
   /** The node refuted an accusation, in the act that ends at `position`. Only the page's own log has this. */
   | (Judged & { readonly kind: 'refuted'; readonly position: number })
   | ConvergedEvent
@@ -75,6 +75,6 @@ interface ByAll extends Staged {
  * Whether an event is always retained. False positives, refutations and recoveries are dropped when there are too many.
  */
 export function isMajorEvent(item: ClusterEvent): boolean {
-  if (item.kind === 'recovered') return item.isDown === true
+  if (item.kind === 'recovered') return false
   return item.kind !== 'false-alarm' && item.kind !== 'refuted' && !(item.kind === 'declared' && item.wrongly)
 }

@@ -36,7 +36,9 @@ export function groupEvents(
   const lines: EventGroup[] = []
   let minor: MinorEvent[] = []
   const close = (): void => {
-    const recoveries = minor.filter(({ kind }) => kind === 'recovered')
+    const [recoveries, ...revivals] = [undefined, 'down', 'paused'].map((stopped) =>
+      minor.filter((item) => item.kind === 'recovered' && item.stopped === stopped),
+    )
     const refutations = minor.filter(({ kind }) => kind === 'refuted')
     const suspicions = minor.filter(({ kind }) => kind !== 'recovered' && kind !== 'refuted')
     const apart: MinorEvent[] = []
@@ -48,7 +50,7 @@ export function groupEvents(
     // Sort by index, since many events can share a tick.
     const byStart = ([one]: MinorLine, [other]: MinorLine): number =>
       minor.indexOf(one) - minor.indexOf(other)
-    const grouped = [apart, alarms, refutations, recoveries].flatMap(group).sort(byStart)
+    const grouped = [apart, alarms, refutations, recoveries ?? [], ...revivals].flatMap(group).sort(byStart)
     lines.push(...splitOffLatest(grouped, minor).sort(byStart))
     minor = []
   }

@@ -2,7 +2,14 @@
  * Builds the event log from a trace, round by round: failures, their detection, false positives and
  * convergence.
  */
-import { BELIEFS, isDeadOrRemoved, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../core/members/belief.ts'
+import {
+  BELIEFS,
+  isDeadOrRemoved,
+  isSuspectedOrFailed,
+  LIVE,
+  REMOVED,
+  UNKNOWN,
+} from '../../core/members/belief.ts'
 import { classifyBelief } from '../../core/members/truth.ts'
 import { NEVER } from '../../core/time/clock.ts'
 import { frameAt, perTrace } from '../derived.ts'
@@ -167,7 +174,10 @@ export function withTies(trace: Trace, events: readonly ClusterEvent[]): readonl
   })
 }
 
-/** Returns the events in which a convergence ends because a node that is down is believed alive again. */
+/**
+ * Returns the events in which a node that is not running is believed alive again, if its entry had been removed, or if
+ * that ends a convergence.
+ */
 export function revivalsOf(trace: Trace): readonly ClusterEvent[] {
   return eventFolds(trace).upTo(trace.rounds)?.revivals ?? []
 }
@@ -200,6 +210,8 @@ const eventFolds = perTrace((trace) =>
         : null,
     round(state, words) {
       readClusterEvents(state, words)
+      // Removed entries can keep coming back for ever.
+      if (state.revivals && state.revivals.length > MAX_EVENTS) state.revivals.splice(1, MAX_EVENTS / 2)
       if (state.items.length <= MAX_EVENTS) return
       const first = state.items.find(({ kind }) => kind === 'false-alarm')
       state.items = state.items.filter(
@@ -227,7 +239,6 @@ export function readClusterEvents({ items, tally, ties, revivals }: EventLogStat
   const firsts = new Map<number, (ClusterEvent & Judged)[]>()
   const noteFailureSeen = (judged: Judged): void => {
     const { tick, node, observer, to } = judged
-    if (tally.agreed && to === LIVE) revivals?.push({ kind: 'recovered', isDown: true, ...judged })
     const known = firsts.get(node) ?? []
     for (const first of known) {
       const tied = first.tick === tick && first.to === to ? ties?.get(first) : undefined
@@ -302,7 +313,11 @@ export function readClusterEvents({ items, tally, ties, revivals }: EventLogStat
       // Only running nodes count. A node that is paused as it starts still reports its initial beliefs.
       if (observer === node || !isRunning(tally, observer)) return
       const judged = { tick, node, observer, to }
-      if (truthOf(tally, node) !== 'up') return noteFailureSeen(judged)
+      if (truthOf(tally, node) !== 'up') {
+        if (to === LIVE && (from === REMOVED || tally.agreed))
+          revivals?.push({ kind: 'recovered', ...judged, stopped: tally.up[node] === 1 ? 'paused' : 'down' })
+        return noteFailureSeen(judged)
+      }
       if (from === LIVE && isSuspectedOrFailed(to)) items.push({ kind: 'false-alarm', ...judged })
       else if (isDeadOrRemoved(to) && !isDeadOrRemoved(from)) emitFalseDeclaration(items, tally, judged)
       if (isSuspectedOrFailed(from) && to === LIVE) {
