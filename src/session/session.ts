@@ -15,6 +15,7 @@ import type { Trace } from '../sim/trace/trace.ts'
 import { type BranchCommands, createBranchCommands } from './commands/branch-commands.ts'
 import { createCommands } from './commands/command-queue.ts'
 import { createRunHistory, type History } from './commands/history.ts'
+import { createMessageLoss, type MessageLoss } from './commands/lose-message.ts'
 import { createReconciler } from './commands/reconciler.ts'
 import { createScheduleCommands, type ScheduleCommands } from './commands/schedule-commands.ts'
 import { createVisitCommands, type VisitCommands } from './commands/visit-commands.ts'
@@ -117,6 +118,8 @@ interface Simulation {
   /** The nodes' protocol. A load may replace it. */
   readonly protocol: Declaration
   readonly memoryGuard: MemoryGuard
+  /** Null for a second run, whose cursor only follows the page's. */
+  readonly loseMessage: MessageLoss['loseMessage'] | null
   /** Makes a program's call. Its moves never stop to ask a person. */
   byProgram<T>(call: () => Promise<T>): Promise<T>
   /** Has the nodes' own workers carry out a command that was just given, instead of a new run's preview. */
@@ -270,6 +273,8 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
       }
     )
   })
+  const scheduling = createScheduleCommands(parts, positionAfter)
+  const loss = createMessageLoss(parts, scheduling, history, shown)
   const opened = Promise.resolve(shared && (isLinked ? openShared : sharing.openLink)(shared))
 
   const run: Common & Simulation & Recorded & Record<keyof Shown, unknown> = {
@@ -277,11 +282,11 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     ...createIncidentCommands(parts, announce),
     ...createRaceCommands(parts, history),
     ...createRerunCommands(parts),
-    ...createScheduleCommands(parts, positionAfter),
+    ...scheduling,
     ...createVisitCommands(parts),
     ...sharing,
-    undo: (by) => commands.run(() => history.undo(by)),
-    redo: (by) => commands.run(() => history.redo(by)),
+    undo: (by) => commands.run(() => loss.undo(by)),
+    redo: (by) => commands.run(() => loss.redo(by)),
     reset: () => commands.run(history.reset),
     canPreview: () => recorder.canPreview(wanted.scenario, wanted.tick),
     registry,
@@ -339,6 +344,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
       return scheduleOf(store.get().scenario, registry.faults)
     },
     memoryGuard,
+    loseMessage: options.isFollower ? null : loss.loseMessage,
     byProgram: memoryGuard.byProgram,
     async inWorkers(command) {
       const [result] = await Promise.all([command, recorder.handOver()])

@@ -83,16 +83,19 @@ test('a script’s timer names the belief, and claims no reason', async () => {
 })
 
 test('once nothing more concerns the member, the cursor stays until the checkbox is cleared', async () => {
-  // Without its monitor, n3 is never detected, and no message goes to it.
-  const actions = [0, 3].map((node) => ({ at: 60, kind: 'kill', node }))
-  const run = openLocalRun(scenarioOf({ protocol: 'central', nodes: 5, actions }), {
-    viewState: { focus: 3 },
-  })
+  // The monitor waits longer than the search does, and no message goes to n3.
+  const actions = [{ at: 60, kind: 'kill', node: 3 }]
+  const run = openLocalRun(
+    scenarioOf({ protocol: 'central', nodes: 5, params: { tFailMs: 60_000 }, actions }),
+    {
+      viewState: { focus: 3 },
+    },
+  )
   await drawAt(run, 80)
   expect(await pressStep(run)).toMatch(/^Nothing concerns n3/)
   expect(run.frame.tick).toBe(80)
   run.player.setFollowsFocus(false)
-  expect(await pressStep(run)).toMatch(/sends a heartbeat to n0, but n0 is down/)
+  expect(await pressStep(run)).toMatch(/^n0 answers n1 with its list/)
   expect(run.player.store.get().followsFocus).toBe(false)
   await run.act({ kind: 'kill', node: 1 })
   expect(run.player.store.get().followsFocus).toBe(true)
@@ -167,7 +170,7 @@ test.each([
     'a wrong clock',
     {},
     { kind: 'offset', node: 0, aheadMs: 10_000 },
-    /That is by n0’s clock, which is wrong\.$/,
+    /n0’s clock is 10 s ahead: for n\d, the age is [\d.]+ − [\d.]+ = 1\d\.\d+ s\.$/,
   ],
   [
     'a paused prober',

@@ -1,6 +1,7 @@
 /** The captions of single steps, in English: what a message is for, why a timer fired, and what that changed. */
 import type { Format } from '../format.ts'
 import { MAX_NAMED, nodeName } from '../node-name.ts'
+import { route } from '../route.ts'
 
 export type Nodes = readonly number[]
 
@@ -125,9 +126,17 @@ export const enSteps = ({ number, plural, list }: Format) => {
       `${nodeName(node)} updates its ${column} for ${nodeName(member)}: ${old} → ${now}.`,
     replyOnItsWay: 'The reply is on its way.',
     showReply: 'Show the reply',
+    lose: {
+      only: 'Lose this message',
+      oneOfSeveral: (from: number, to: number): string => `Lose ${route(from, to)}`,
+    },
     duplicate: 'This is a duplicate that the network made.',
     losses: (routes: readonly string[]): string =>
       `The network loses ${number(routes.length)} messages${routes.length > MAX_NAMED ? '' : `: ${list(routes)}`}.`,
+    toDownNodes: (routes: readonly string[]): string =>
+      `${number(routes.length)} messages go to nodes that are down${routes.length > MAX_NAMED ? '' : `: ${list(routes)}`}.`,
+    toPausedNodes: (routes: readonly string[]): string =>
+      `${number(routes.length)} messages wait at paused nodes${routes.length > MAX_NAMED ? '' : `: ${list(routes)}`}.`,
     garbled: 'A fault flipped a bit in it.',
     retimed: (time: string): string => `A fault made it take ${time}.`,
     lateAck: 'A fault has delayed the ping or its ack.',
@@ -250,7 +259,17 @@ export const enSteps = ({ number, plural, list }: Format) => {
     timeToRefute: (member: number, time: string): string => `${nodeName(member)} has ${time} to refute that.`,
     maxTimeToRefute: (member: number, time: string): string =>
       `${nodeName(member)} has up to ${time} to refute that, less if others confirm it.`,
-    wrongClock: (node: number): string => `That is by ${nodeName(node)}’s clock, which is wrong.`,
+    /** How a wrong clock changes an age or a timeout. */
+    clocks: {
+      /** A clause. */
+      skew: (node: number, isAhead: boolean, time: string, isPast: boolean): string =>
+        `${nodeName(node)}’s clock ${isPast ? 'was' : 'is'} ${time} ${isAhead ? 'ahead' : 'behind'}`,
+      /** `member` is null if its own clock is the only wrong one. */
+      age: (skews: readonly string[], member: number | null, subtraction: string): string =>
+        `${list(skews)}: ${member === null ? '' : `for ${nodeName(member)}, `}the age is ${subtraction}.`,
+      count: (node: number, isAhead: boolean, counted: string, real: string): string =>
+        `${nodeName(node)}’s clock ${isAhead ? 'ran ahead' : 'fell behind'}: it counted ${counted} in ${real}.`,
+    },
     /** What a node does after a timeout, as clauses. */
     retries: {
       'ping-req': (helpers: number): string =>
@@ -274,6 +293,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
     verdict: (member: number, belief: string): string => `${nodeName(member)}: ${belief}`,
     follows: (member: number): string => `only ${nodeName(member)}`,
     followsTitle: (member: number): string => `Step only to what concerns ${nodeName(member)}`,
+    followsVictims: 'only the failures',
+    followsVictimsTitle: 'Step only to what concerns the nodes in trouble',
     followsFault: 'only the fault',
     followsFaultTitle: 'Step only to what the network’s fault affects',
     followsCall: 'only the call',

@@ -3,6 +3,7 @@ import type { Nodes } from '../en/steps.ts'
 import type { Messages } from '../en.ts'
 import { type Format, withSpaces } from '../format.ts'
 import { MAX_NAMED, nodeName } from '../node-name.ts'
+import { route } from '../route.ts'
 
 export const zhSteps = ({ number }: Format): Messages['steps'] => {
   const names = (nodes: Nodes): string =>
@@ -102,10 +103,15 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     updated: (node, member, column, old, now) =>
       withSpaces`${nodeName(node)} 更新 ${nodeName(member)} 的${column}：${old} → ${now}。`,
     showReply: '查看应答',
+    lose: { only: '丢弃此消息', oneOfSeveral: (from, to) => `丢弃 ${route(from, to)}` },
     replyOnItsWay: '应答正在途中。',
     duplicate: '这是网络产生的重复消息。',
     losses: (routes) =>
       `网络丢失了 ${number(routes.length)} 条消息${routes.length > MAX_NAMED ? '' : `：${routes.join('、')}`}。`,
+    toDownNodes: (routes) =>
+      `${number(routes.length)} 条消息发往已宕机的节点${routes.length > MAX_NAMED ? '' : `：${routes.join('、')}`}。`,
+    toPausedNodes: (routes) =>
+      `${number(routes.length)} 条消息在暂停的节点处等待${routes.length > MAX_NAMED ? '' : `：${routes.join('、')}`}。`,
     garbled: '故障翻转了其中的一个比特。',
     retimed: (time) => `受故障影响，它用了 ${time}才送达。`,
     lateAck: '故障延误了 ping 或它的 ack。',
@@ -206,7 +212,14 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     },
     timeToRefute: (member, time) => `${nodeName(member)} 有 ${time}的时间反驳。`,
     maxTimeToRefute: (member, time) => `${nodeName(member)} 最多有 ${time}反驳；有其他节点确认则更短。`,
-    wrongClock: (node) => `这是按 ${nodeName(node)} 的时钟算的，而它的时钟不准。`,
+    clocks: {
+      skew: (node, isAhead, time, isPast) =>
+        `${nodeName(node)} 的时钟${isPast ? '当时' : ''}${isAhead ? '快' : '慢'}了 ${time}`,
+      age: (skews, member, subtraction) =>
+        `${skews.join('，')}：${member === null ? '' : `${nodeName(member)} 的`}时间戳距今 ${subtraction}。`,
+      count: (node, isAhead, counted, real) =>
+        `${nodeName(node)} 的时钟${isAhead ? '走快了' : '走慢了'}：实际过了 ${real}，它算作 ${counted}。`,
+    },
     retries: {
       'ping-req': (helpers) => `请另外 ${number(helpers)} 个节点代为探测`,
       tcp: '改用 TCP 再试',
@@ -226,6 +239,8 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     verdict: (member, belief) => `${nodeName(member)}：${belief}`,
     follows: (member) => `只看 ${nodeName(member)}`,
     followsTitle: (member) => `只在与 ${nodeName(member)} 有关的步骤停下`,
+    followsVictims: '只看故障节点',
+    followsVictimsTitle: '只在与故障节点有关的步骤停下',
     followsFault: '只看故障',
     followsFaultTitle: '只在受网络故障影响的步骤停下',
     followsCall: '只看这次联系',

@@ -9,7 +9,6 @@ import { ABSENT, isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.t
 import { neighboursOf, topologyOf } from '../../sim/core/network/topology.ts'
 import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
-import { clockAt } from '../../sim/core/time/clock.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { countdownMetric, stateMetric } from './metrics.ts'
 import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
@@ -105,7 +104,7 @@ export const DEFAULT_PRESENTER: Presenter = {
   whyStillCalled: (belief, params) =>
     belief === REMOVED && topologyNameOf(params) === 'full' ? 'seed' : null,
 
-  explain({ run, t }, { kind, node, tick, learned }, { member, from, to }) {
+  explain({ run, frame, t }, { kind, node, learned }, { member, from, to }) {
     if (from === REMOVED && to === LIVE && run.protocol.stamp === 'heartbeat' && learned.includes(member))
       return { text: t.steps.reasons.forgotten }
     if (isFailed(from) && to === LIVE && learned.includes(member) && hasMeaningfulAge(run.protocol))
@@ -119,12 +118,13 @@ export const DEFAULT_PRESENTER: Presenter = {
     // back.
     if (kind !== 'wake' || to === LIVE || typeof timeoutMs !== 'number') return null
     const reason = t.steps.reasons[isTimestamp(run.protocol) ? 'timestamp' : 'counter']
-    const { clockOf, monotonicOf, scenario } = run.schedule
-    const clock = isTimestamp(run.protocol) ? clockOf(node) : monotonicOf(node)
+    const pair = node * frame.nodes + member
     return {
       text: (observers, members) => reason(observers, members, t.format.exactSeconds(timeoutMs)),
-      ...(isOriginalSystem(scenario) && { sequel: t.steps.original.removal }),
-      ...(clock.at(tick) !== clockAt(tick, scenario.params) && { sequel: t.steps.wrongClock(node) }),
+      ...(isOriginalSystem(run.schedule.scenario) && { sequel: t.steps.original.removal }),
+      measured: isTimestamp(run.protocol)
+        ? { member, stamp: frame.stamps[pair] as number }
+        : { sinceTick: frame.learnedTicks[pair] as number, clock: 'monotonic' },
     }
   },
 

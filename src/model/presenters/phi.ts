@@ -8,6 +8,7 @@ import { DEFAULT_PRESENTER } from './defaults.ts'
 import { countdownMetric } from './metrics.ts'
 import { phiDuring, phiIn, phiRules, phiTimeoutMs } from './phi-values.ts'
 import { NO_TIMEOUT, type Presenter, type Source } from './presenter.ts'
+import { timeInBelief } from './timers.ts'
 
 const rulesOf = ({ run }: Pick<Source, 'run'>): PhiRules => phiRules(run.schedule.scenario.params) as PhiRules
 
@@ -100,6 +101,7 @@ export const phi: Partial<Presenter> = {
       return {
         text: (observers, members) =>
           reasons.expired(observers, members, t.format.longDuration(Number(graceMs))),
+        measured: timeInBelief(source, node, member),
       }
     if (to !== STALE) return null
     const rules = rulesOf(source)
@@ -109,6 +111,7 @@ export const phi: Partial<Presenter> = {
     const shown = value >= rules.threshold + 0.05 && Number.isFinite(value) ? t.format.tenths(value) : null
     return {
       text: (observers, members) => reasons.phi(observers, members, t.format.number(rules.threshold), shown),
+      measured: { sinceTick: frame.learnedTicks[node * frame.nodes + member] as number, clock: 'monotonic' },
     }
   },
 

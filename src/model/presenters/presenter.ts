@@ -109,7 +109,14 @@ export interface Reason {
   readonly isVague?: true
   /** A sentence about what happens next. */
   readonly sequel?: string
+  /** What the node measured, if the clause states an age or a timeout. The caption names a clock that changed it. */
+  readonly measured?: Measurement | undefined
 }
+
+/** The age of a member's timestamp, or the time since a tick on one of the node's clocks. */
+export type Measurement =
+  | { readonly member: number; readonly stamp: number }
+  | { readonly sinceTick: number; readonly clock: 'wall' | 'monotonic' }
 
 /** A partition that has healed, but whose sides still believe each other failed. */
 interface Apart {

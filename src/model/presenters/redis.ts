@@ -4,12 +4,11 @@
  */
 
 import { ABSENT, DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
-import { clockAt } from '../../sim/core/time/clock.ts'
 import { NOT_LISTED } from '../lists/member-lists.ts'
 import { lastAcked } from './last-acked.ts'
 import { noteOf } from './notes.ts'
 import type { Presenter } from './presenter.ts'
-import { silenceTimer, timeLeft } from './timers.ts'
+import { silenceOf, silenceTimer, timeLeft } from './timers.ts'
 
 /** The share of the timeout after which an unanswered ping gets a bar. */
 const LATE_SHARE = 0.2
@@ -20,14 +19,13 @@ export const redis: Partial<Presenter> = {
   leavesSilently: true,
   hidesStamps: true,
   countsReports: true,
-  explain({ run, t }, { kind, node, tick, flight }, { from, to }) {
+  explain({ run, t }, { kind, node, tick, flight }, { member, from, to }) {
     const { reasons } = t.steps
     const timeout = t.format.exactSeconds(Number(run.schedule.scenario.params.nodeTimeoutMs))
-    const isClockWrong = run.schedule.clockOf(node).at(tick) !== clockAt(tick, run.schedule.scenario.params)
     if (kind === 'wake' && to === SUSPECT)
       return {
         text: (observers, members) => reasons.unanswered(observers, members, timeout),
-        ...(isClockWrong && { sequel: t.steps.wrongClock(node) }),
+        measured: silenceOf(run, node, member, tick),
       }
     const isAnnounced = run.protocol.messageKinds[flight?.kind ?? -1]?.name === 'fail'
     return from === SUSPECT && to === DEAD && flight && !isAnnounced ? { text: reasons.majority } : null

@@ -25,7 +25,7 @@ import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
-import { timeLeft } from './timers.ts'
+import { timeInBelief, timeLeft } from './timers.ts'
 
 export const swim: Partial<Presenter> = {
   figure: lastAcked,
@@ -127,6 +127,7 @@ export const swim: Partial<Presenter> = {
       const timeToRefute = params.dynamicSuspicion ? t.steps.maxTimeToRefute : t.steps.timeToRefute
       return {
         text: (observers, members) => reason(observers, members, between(failedProbe.startTick, tick)),
+        measured: { sinceTick: failedProbe.startTick, clock: 'monotonic' },
         ...(timer && { sequel: timeToRefute(member, between(tick, timer.deadlineTick)) }),
       }
     }
@@ -135,6 +136,7 @@ export const swim: Partial<Presenter> = {
       return {
         text: (observers, members) =>
           reasons.unrefuted(observers, members, timer && between(timer.startTick, tick)),
+        measured: timer ? { sinceTick: timer.startTick, clock: 'monotonic' } : undefined,
       }
     }
     if (from !== DEAD || to !== REMOVED) return null
@@ -142,6 +144,7 @@ export const swim: Partial<Presenter> = {
     const keptMs = Number(params.dialect === 'serf' ? params.reconnectTimeoutMs : params.gossipToDeadMs)
     return {
       text: (observers, members) => reasons.expired(observers, members, t.format.longDuration(keptMs)),
+      measured: timeInBelief(source, node, member),
     }
   },
 

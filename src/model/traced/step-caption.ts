@@ -3,10 +3,10 @@
  * effects.
  */
 
-import { groups } from 'd3'
+import { groups, sort } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import { nodeName } from '../../locales/node-name.ts'
+import { route } from '../../locales/route.ts'
 import { isOriginalSystem } from '../../session/original-system.ts'
 import type { Run } from '../../session/session.ts'
 import { type Happening, isMessage, revives } from '../../session/steps/happenings.ts'
@@ -15,7 +15,7 @@ import { wasPausedDuring } from '../../session/steps/probes.ts'
 import { replyTo } from '../../session/steps/reply.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { distinct } from '../../sim/core/lists.ts'
-import { SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { GONE, LEFT } from '../../sim/core/records/event.ts'
 import type { Action } from '../../sim/core/scenario.ts'
@@ -28,9 +28,11 @@ import type { Merge } from '../lists/member-lists.ts'
 import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
+import { silenceOf } from '../presenters/timers.ts'
 import { relaySourceOf, relays, sendingFunctionOf } from '../simulated/relay.ts'
 import { whyStillCalled } from './seed-retries.ts'
 import { fateOf, quietReceivers, type StepReading, waitingIn } from './step.ts'
+import { describeClocks } from './step-clocks.ts'
 
 interface Context extends StepReading {
   readonly run: Run
@@ -98,10 +100,12 @@ function describeMessages(context: Context): string[] {
     const to = distinct(messages.map(({ node }) => node))
     const fate = fateOf(messages[0] as Happening, after)
     // Lists of the senders and of the receivers would not say who wrote to whom.
-    if (fate === 'lost' && to.length > 1 && distinct(messages.map(({ from }) => from)).length > 1)
-      return t.steps.losses(
-        messages.map(({ from, node }) => `${nodeName(from)}\u00a0→\u00a0${nodeName(node)}`),
-      )
+    if (fate !== 'read' && to.length > 1 && distinct(messages.map(({ from }) => from)).length > 1) {
+      const describe = { lost: t.steps.losses, down: t.steps.toDownNodes, paused: t.steps.toPausedNodes }[
+        fate
+      ]
+      return describe(messages.map(({ from, node }) => route(from, node)))
+    }
     return t.steps.fates[fate](describePurpose(context, messages), to, messages.length)
   })
   const areDuplicates = happenings.every(({ seq }) => seq !== originalSeq(seq))
@@ -192,9 +196,14 @@ function explainRestart({ t, step, after }: Context): string[] {
 }
 
 function describeWaiting(context: Context): string[] {
-  const { steps, format } = context.t
+  const { run, t, step } = context
   const waiting = waitingIn(context)
-  return waiting ? [steps.waits(waiting.observer, waiting.member, format.seconds(waiting.leftMs))] : []
+  if (!waiting) return []
+  const { observer, member, leftMs } = waiting
+  const [{ tick }] = step.happenings
+  const silence = silenceOf(run, observer, member, tick)
+  const clocks = silence && describeClocks(run, t, { node: observer, tick }, silence)
+  return [t.steps.waits(observer, member, t.format.seconds(leftMs)), ...(clocks ? [clocks.text] : [])]
 }
 
 /** Says that the receivers pass on what they have learned. */
@@ -219,8 +228,10 @@ function explainAck({ t, step, after: { frame } }: Context): string[] {
   return [hasRefuted ? t.steps.ackLacksRefutation(target) : t.steps.ackIsNotEnough]
 }
 
-function announceReply({ run, t, step }: Context): string[] {
-  return replyTo(run, step) ? [t.steps.replyOnItsWay] : []
+function announceReply(context: Context): string[] {
+  const { run, t, step } = context
+  // A sentence on a wrong clock leaves no room for this one.
+  return replyTo(run, step) && checkTimestamps(context).clocks.length === 0 ? [t.steps.replyOnItsWay] : []
 }
 
 /** Says so if the step reconnects two sides that had declared each other failed during a partition. */
@@ -250,11 +261,11 @@ function describeMerge(context: Context): string[] {
   if (merged.drains) {
     // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
     const newer = rows.filter(({ isNew }) => isNew)
-    const ignored = newer.map(({ member }) => member).filter((member) => !changed.includes(member))
-    if (ignored.length > 0)
-      return haveExpired(context, merge, ignored)
-        ? [t.steps.expired(to, ignored, newer.length - ignored.length)]
-        : [t.steps.ignored(to, newer.length, ignored.length)]
+    const ignored = ignoredIn(merge)
+    const { expired, clocks } = checkTimestamps(context)
+    if (!ignored.every((member) => expired.includes(member)))
+      return [t.steps.ignored(to, newer.length, ignored.length), ...clocks]
+    if (expired.length > 0) return [t.steps.expired(to, expired, newer.length - ignored.length), ...clocks]
     // A revived member gets its own sentence, and a count of the other entries would distract from it.
     if (step.happenings.some(revives)) return []
     const taken = changed.filter((member) => member !== to).length
@@ -275,14 +286,40 @@ function describeMerge(context: Context): string[] {
   return [t.steps.updated(to, old.member, merged.headings[column], old[column], row[column])]
 }
 
-/** Whether the message's timestamps of these members are all older than the timeout, by the receiver's clock. */
-function haveExpired({ run, step }: Context, { flight }: Merge, members: readonly number[]): boolean {
+/** Returns the members whose newer entries the receiver did not take. */
+function ignoredIn({ rows, changed }: Merge): number[] {
+  return (rows ?? [])
+    .filter(({ member, isNew }) => isNew && !changed.includes(member))
+    .map(({ member }) => member)
+}
+
+/**
+ * Returns the ignored timestamps that are older than the timeout by the receiver's clock, and the sentences on the wrong
+ * clocks behind any that it refuses. A sender that stays failed counts as ignored even if its timestamp is not newer.
+ */
+function checkTimestamps({ run, t, step, after, merge }: Context): {
+  readonly expired: number[]
+  readonly clocks: string[]
+} {
   const { protocol, schedule, details } = run
-  if (protocol.stamp !== 'timestamp' || runsScript(run, flight.to)) return false
-  const nowMs = schedule.clockOf(flight.to).at(step.happenings[0].tick)
-  const oldestMs = nowMs - Number(schedule.scenario.params.tFailMs)
-  const entries = details.contentOf(flight, step.after) ?? []
-  return members.every((one) => entries.some(({ member, stamp }) => member === one && stamp < oldestMs))
+  if (!merge || protocol.stamp !== 'timestamp' || runsScript(run, merge.flight.to))
+    return { expired: [], clocks: [] }
+  const { flight } = merge
+  const { from, to } = flight
+  const ignored = ignoredIn(merge)
+  const [happening] = step.happenings
+  const { tFailMs, maxFutureMs } = schedule.scenario.params
+  const nowMs = schedule.clockOf(to).at(happening.tick)
+  const entries = (details.contentOf(flight, step.after) ?? []).filter(
+    ({ member }) => ignored.includes(member) || (member === from && after.belief(to, from) !== LIVE),
+  )
+  const expired = entries.filter(({ stamp }) => stamp < nowMs - Number(tFailMs))
+  const early = entries.filter(({ stamp }) => maxFutureMs !== 0 && stamp > nowMs + Number(maxFutureMs))
+  // One example is enough, and the sender's own timestamp is the plainest.
+  const clocks = sort([...expired, ...early], ({ member }) => member !== from)
+    .map((entry) => describeClocks(run, t, happening, entry))
+    .find((found) => found !== undefined)
+  return { expired: expired.map(({ member }) => member), clocks: clocks ? [clocks.text] : [] }
 }
 
 function describeRefutation({ run, t, step, after }: Context, { flight }: Merge): string {
@@ -311,34 +348,37 @@ function describeChanges({ run, t, step, before, after }: Context): string[] {
     return runsScript(run, happening.node) ? null : explain(source, happening, change, after.frame)
   }
   const beliefChanges = step.happenings.flatMap((happening) =>
-    happening.changes.map((change) => ({
-      ...change,
-      observer: happening.node,
-      reason: reasonFor(happening, change),
-    })),
+    happening.changes.map((change) => {
+      const reason = reasonFor(happening, change)
+      const clocks = reason?.measured && describeClocks(run, t, happening, reason.measured)
+      return { ...change, observer: happening.node, reason, clocks }
+    }),
   )
   // Group equal reasons. Formatting a reason with no names leaves only its wording and numbers, which serve
   // as a key.
   const alike = groups(
     beliefChanges,
-    ({ from, to, reason }) => `${from === UNKNOWN} ${to} ${reason?.text([], [])} ${reason?.sequel}`,
+    ({ from, to, reason, clocks }) =>
+      `${from === UNKNOWN} ${to} ${reason?.text([], [])} ${reason?.sequel} ${clocks?.cause}`,
   )
   return alike.flatMap(([, group]) => {
     const observers = distinct(group.map(({ observer }) => observer))
     const members = distinct(group.map(({ member }) => member))
-    const { from, to, reason } = group[0] as (typeof group)[number]
+    const { from, to, reason, clocks } = group[0] as (typeof group)[number]
     let clause = from === UNKNOWN ? steps.adds : steps.marks
     if (reason && !reason.isVague) clause = steps.soMarks
     const because = reason?.text(observers, members) ?? null
     return [
       steps.sentence(clause(observers, members, after.stateText(to)), because),
+      ...(clocks ? [clocks.text] : []),
       ...(reason?.sequel ? [reason.sequel] : []),
     ]
   })
 }
 
 /** Describes the messages that a node sends because a timeout expired, such as indirect probes. */
-function describeRetries({ run, t, before }: Context, { node, tick, retries }: Happening): string[] {
+function describeRetries({ run, t, before }: Context, happening: Happening): string[] {
+  const { node, tick, retries } = happening
   const { params } = run.schedule.scenario
   const { steps, format } = t
   const receivers = (wanted: string): number[] =>
@@ -353,6 +393,9 @@ function describeRetries({ run, t, before }: Context, { node, tick, retries }: H
     const reason = probe && waited ? noAck([node], [probe.target], waited) : steps.timer([node])
     const clause = helpers.length > 0 ? steps.retries['ping-req'](helpers.length) : steps.retries.tcp
     sentences.push(steps.sentence(clause, reason))
+    const clocks =
+      probe && describeClocks(run, t, happening, { sinceTick: probe.startTick, clock: 'monotonic' })
+    if (clocks) sentences.push(clocks.text)
   } else if (pinged.length > 0)
     sentences.push(steps.retries.ping(node, pinged, format.exactSeconds(Number(params.nodeTimeoutMs) / 2)))
   if (nacked.length > 0) sentences.push(steps.retries.nack(node, nacked))

@@ -1,15 +1,16 @@
 /**
  * Decides which happenings are steps, and which of them are shown together. Steps follow the topic: a member that is
- * in trouble, a fault of the network, a probe that the user chose, or what is new among relayed lists. Without any of
- * these, everything is a step.
+ * in trouble along with the other victims of faults, a fault of the network, a probe that the user chose or broke, or
+ * what is new among relayed lists. Without any of these, everything is a step.
  */
-import { isSuspectedOrFailed, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { isFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
-import { type Frame, isRunning } from '../../sim/trace/frame.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { believedSidesOf, NO_SIDE } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import type { Topic } from '../topic/topic.ts'
+import { isChosenLoss } from './chosen-losses.ts'
 import {
   callsUnderWay,
   type Happening,
@@ -21,6 +22,7 @@ import {
 } from './happenings.ts'
 import { faultEffectOn, networkFaultsAt } from './network-faults.ts'
 import type { Probe, ProbePart } from './probes.ts'
+import { type ClusterWatch, watchCluster } from './victims.ts'
 
 /** Returns a function that must be given each of a round's happenings in order. It returns null for one that is no step. */
 export function createFilter(
@@ -31,22 +33,37 @@ export function createFilter(
 ): (happening: Happening) => Grouping | null {
   if (topic === null) return groupingOfAll
   if (topic.kind === 'observer') return (happening) => (isKnownTo(topic.member, happening) ? ALONE : null)
-  const watch = watchMember(start, topic.member)
+  const watch = watchCluster(source.schedule, start)
   const contacts = firstContacts(start, topic.member, happenings)
-  const beliefs = start.beliefs.slice()
-  return (happening) => {
-    for (const { member, to } of happening.changes) beliefs[happening.node * start.nodes + member] = to
-    const wasInTrouble = watch.isInTrouble()
+  const groupingInTopic = (happening: Happening): Grouping | null => {
+    const wasInTrouble = hasTrouble(watch, topic.member)
+    const earlierVictims = watch.victims()
     watch.apply(happening)
     const chosenProbe = topic.kind === 'update' ? undefined : chosenProbeOf(source, happening)
     if (chosenProbe) return groupingInProbe(happening, chosenProbe, happening.part?.role === 'ping')
-    const isTroubled = wasInTrouble || watch.isInTrouble()
-    const subject = subjectOf(source, topic, happening.tick, isTroubled, watch.isRunning())
-    if (subject === 'network') return groupingUnderFault(source, happening, beliefs)
+    const isTroubled = wasInTrouble || hasTrouble(watch, topic.member)
+    const subject = subjectOf(source, topic, happening.tick, isTroubled, watch.isRunning(topic.member))
+    if (subject === 'network') return groupingUnderFault(source, happening, watch)
     if (subject === 'relay' && isMessage(happening) && happening.learned.length === 0) return null
-    if (subject !== 'member' || contacts.has(happening)) return groupingOfAll(happening)
-    return groupingAbout({ watch, probes, ticksPerRound: source.trace.ticksPerRound }, happening)
+    if (subject !== 'member') return groupingAfterLoss(happening, topic)
+    if (contacts.has(happening)) return groupingOfAll(happening)
+    const trouble = { watch, member: topic.member, probes, ticksPerRound: source.trace.ticksPerRound }
+    // A happening may begin a victim's trouble, or end it.
+    const victims = watch.victims()
+    const others = victims === earlierVictims ? victims : [...earlierVictims, ...victims]
+    return groupingAmong(trouble, others, happening)
   }
+  return (happening) => {
+    const grouping = groupingInTopic(happening)
+    const isLoss = happening.kind === 'drop' && isChosenLoss(happening.flight)
+    // A loss that the user chose is always shown, and stays in its step if that has other messages of a probe.
+    return isLoss && !(grouping && happening.part) ? ALONE : grouping
+  }
+}
+
+/** Whether the member is in trouble or, once it has stopped, another victim still is. */
+function hasTrouble(watch: ClusterWatch, member: number): boolean {
+  return watch.isInTrouble(member) || (!watch.isRunning(member) && watch.victims().length > 0)
 }
 
 /** Whether a node reads a message, changes a belief or sends. It never learns of a message that is lost or waiting. */
@@ -59,13 +76,8 @@ type Subject = 'member' | 'network' | 'relay' | null
 
 /** What the steps from a frame onwards keep to. */
 export function subjectAt(source: StepSource, topic: Topic, frame: Frame): Subject {
-  return subjectOf(
-    source,
-    topic,
-    frame.tick,
-    isInTrouble(frame, topic.member),
-    isRunning(frame, topic.member),
-  )
+  const watch = watchCluster(source.schedule, frame)
+  return subjectOf(source, topic, frame.tick, hasTrouble(watch, topic.member), watch.isRunning(topic.member))
 }
 
 /** A member in trouble comes before the network if it is the topic, or has stopped. */
@@ -99,37 +111,13 @@ function isChosen({ schedule }: StepSource, { prober, target, startTick }: Probe
   )
 }
 
-/** Whether a running member is suspected or given up, or one that is not running is still listed. Stepping then follows it. */
-export function isInTrouble(frame: Frame, member: number): boolean {
-  return watchMember(frame, member).isInTrouble()
-}
-
-/** Tracks who is running and what each believes about a member, from a frame onwards. */
-function watchMember(frame: Frame, member: number) {
-  const running = Array.from(frame.up, (_, node) => isRunning(frame, node))
-  const beliefs = running.map((_, node) => frame.beliefs[node * frame.nodes + member] as number)
-  const isListed = (belief: number): boolean => belief === LIVE || belief === SUSPECT || belief === STALE
-  const check = (): boolean => {
-    const counts = running[member] ? isSuspectedOrFailed : isListed
-    return beliefs.some((belief, node) => node !== member && running[node] && counts(belief))
-  }
-  let isInTrouble = check()
-  return {
-    member,
-    isInTrouble: (): boolean => isInTrouble,
-    isRunning: (): boolean => running[member] === true,
-    /** Whether the member is running and the node believes so. More proof of that is no news. */
-    isTrustedBy: (node: number): boolean => running[member] === true && beliefs[node] === LIVE,
-    apply({ kind, node, changes }: Happening): void {
-      const wasRunning = running[node]
-      const change = changes.find((each) => each.member === member)
-      if (kind === 'up' || kind === 'resume') running[node] = true
-      if (kind === 'down' || kind === 'freeze') running[node] = false
-      if (kind === 'down') beliefs[node] = UNKNOWN
-      if (change) beliefs[node] = change.to
-      if (change || running[node] !== wasRunning) isInTrouble = check()
-    },
-  }
+/** Everything is a step, but from a loss that the user chose, Next step follows its probe. */
+function groupingAfterLoss(happening: Happening, { kind }: Topic): Grouping | null {
+  const probe = probeOf(happening)
+  const lost = kind === 'update' ? undefined : probe?.flights.find(isChosenLoss)
+  return probe && lost && isAtOrAfter(happening, lost)
+    ? groupingInProbe(happening, probe, happening.flight?.sentTick === lost.sentTick)
+    : groupingOfAll(happening)
 }
 
 /**
@@ -181,28 +169,47 @@ function groupingOfAll(happening: Happening): Grouping | null {
   return changes.length === 0 ? null : withSameChanges(happening)
 }
 
-/** The member in trouble, and the probes of the round. */
+/** A member in trouble, and the probes of the round. */
 interface Trouble {
-  readonly watch: ReturnType<typeof watchMember>
+  readonly watch: ClusterWatch
+  readonly member: number
   readonly probes: readonly Probe[]
   readonly ticksPerRound: number
 }
 
-/** Returns null if the happening does not concern the member. */
-function groupingAbout(trouble: Trouble, happening: Happening): Grouping | null {
-  const { member, isTrustedBy } = trouble.watch
-  const { node, changes, learned, part } = happening
-  const changesBelief = changes.some((change) => change.member === member)
-  const bringsNewerStamp = learned.includes(member)
-  // The member raises its own stamp on a message only to refute it.
-  const isRefutation = bringsNewerStamp && node === member
+/** Whether the member is running and the node believes so. More proof of that is no news. */
+function isTrustedBy({ watch, member }: Trouble, node: number): boolean {
+  return watch.isRunning(member) && watch.belief(node, member) === LIVE
+}
 
-  if (changesBelief) return groupingOfChange(happening)
+/** Returns null if the happening concerns neither the focus member nor one of the victims. */
+function groupingAmong(focus: Trouble, victims: readonly number[], happening: Happening): Grouping | null {
+  const { member } = focus
+  const { node, from, changes, learned, retries, part } = happening
+  if (changes.some((change) => change.member === member || victims.includes(change.member)))
+    return groupingOfChange(happening)
+  const retried = retries.map((retry) => retry.part?.probe.target ?? retry.flight.to)
+  const involved = victims.filter((one) => [node, from, part?.probe.target, ...retried].includes(one))
+  for (const each of [member, ...involved]) {
+    const grouping = groupingAbout({ ...focus, member: each }, happening)
+    if (grouping) return grouping
+  }
+  // The lists highlight only the focus member's stamp.
+  const isNews = isMessage(happening) && learned.includes(member) && part?.probe.target !== member
+  return isNews && !isTrustedBy(focus, node) ? together('newer stamp') : null
+}
+
+/** Returns null unless the happening tries to reach the member, or is the member's attempt to be heard. */
+function groupingAbout(trouble: Trouble, happening: Happening): Grouping | null {
+  const { member, watch } = trouble
+  const { kind, node, from, learned, part } = happening
   if (!isMessage(happening)) return retriesMember(trouble, happening) ? ALONE : null
-  if (isRefutation) return ALONE
+  // The member raises its own stamp on a message only to refute it.
+  if (node === member && learned.includes(member)) return ALONE
   if (part?.probe.target === member) return groupingInProbeOfMember(trouble, happening, part)
-  if (bringsNewerStamp) return isTrustedBy(node) ? null : together('newer stamp')
-  return groupingOfUnread(member, happening)
+  const isIgnored =
+    kind === 'deliver' && from === member && watch.isRunning(member) && isFailed(watch.belief(node, member))
+  return isIgnored ? ALONE : groupingOfUnread(member, happening)
 }
 
 /** Copies of one node's gossip that arrive together, and change the same beliefs, are one step. */
@@ -214,7 +221,7 @@ function groupingOfChange(happening: Happening): Grouping | null {
 /** Whether a timeout makes a node try the member again. A nack's own step says why it was sent. */
 function retriesMember(trouble: Trouble, { retries, after }: Happening): boolean {
   return retries.some(({ kind, part, flight }) =>
-    part ? kind !== 'nack' && isShown(trouble, part.probe, after) : flight.to === trouble.watch.member,
+    part ? kind !== 'nack' && isShown(trouble, part.probe, after) : flight.to === trouble.member,
   )
 }
 
@@ -232,12 +239,14 @@ function groupingInProbeOfMember(
  * Whether a probe of the member has steps at a position. It has none if it only confirms that a trusted member runs.
  * Several nodes may probe the member in one round, but one such story is enough.
  */
-function isShown({ watch, probes, ticksPerRound }: Trouble, probe: Probe, position: number): boolean {
-  const isRoutine = watch.isTrustedBy(probe.prober) && Number.isFinite(probe.ackedAt)
-  if (probe.target !== watch.member || isRoutine) return false
+function isShown(trouble: Trouble, probe: Probe, position: number): boolean {
+  const { member, probes, ticksPerRound } = trouble
+  const isRoutine =
+    isTrustedBy(trouble, probe.prober) && Number.isFinite(probe.ackedAt) && !probe.flights.some(isChosenLoss)
+  if (probe.target !== member || isRoutine) return false
   const roundOf = ({ startTick }: Probe): number => Math.floor(startTick / ticksPerRound)
   const isStillWaiting = (other: Probe): boolean =>
-    other.target === watch.member && roundOf(other) === roundOf(probe) && other.ackedAt > position
+    other.target === member && roundOf(other) === roundOf(probe) && other.ackedAt > position
   const earlier = probes.slice(0, probes.indexOf(probe))
   return !earlier.some(isStillWaiting)
 }
@@ -249,18 +258,14 @@ function groupingOfUnread(member: number, { kind, node, from, flight, part }: Ha
 }
 
 /** Returns null unless a fault affects the message, or the happening is a change of belief or follows in its probe. */
-function groupingUnderFault(
-  source: StepSource,
-  happening: Happening,
-  beliefs: Frame['beliefs'],
-): Grouping | null {
+function groupingUnderFault(source: StepSource, happening: Happening, watch: ClusterWatch): Grouping | null {
   const probe = probeOf(happening)
   const firstAffected = probe?.flights.find((flight) => faultEffectOn(source, flight) !== null)
   // Learning of a member is no consequence of a fault.
   const changesBelief = happening.changes.some(({ from }) => from !== UNKNOWN)
 
   if (probe && firstAffected && isAtOrAfter(happening, firstAffected)) {
-    const belief = beliefs[probe.prober * source.trace.nodes + probe.target]
+    const belief = watch.belief(probe.prober, probe.target)
     // A probe of a member that is already suspected decides nothing.
     const isUndecided = happening.after <= probe.ackedAt && belief === LIVE
     return groupingInProbe(happening, probe, isUndecided && isFirstSign(happening, firstAffected))

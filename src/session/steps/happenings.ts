@@ -12,6 +12,7 @@ import { dueAt, type InFlightMessage } from '../../sim/trace/queries/in-flight-m
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
+import { actsWithLossesInPlace, DROP_FAULT, isChosenLoss } from './chosen-losses.ts'
 import { type Probe, type ProbePart, type Probes, traceProbes } from './probes.ts'
 
 export interface StepSource {
@@ -97,15 +98,18 @@ function readHappenings(source: StepSource, round: number): RoundHappenings {
   const hasProbes = kinds?.request !== undefined
   const start = frameAtStart(trace, round * trace.ticksPerRound)
   const firstRound = Math.max(0, hasProbes ? round - PROBE_ROUNDS : round)
+  const hasDrops = scenario.actions.some(({ kind }) => kind === DROP_FAULT)
   const flights = messagesSentBetween(
     trace,
-    Math.min(firstRound, firstPausedRound(start, trace)) - schedule.flightRounds,
+    Math.min(firstRound, firstPausedRound(start, trace)) - schedule.flightRounds - Number(hasDrops),
     round,
   )
   const byKey = new Map<number, InFlightMessage>()
   for (const flight of flights) byKey.set(messageKey(trace.nodes, flight.from, flight.seq), flight)
   const flightOf = (from: number, seq: number) => byKey.get(messageKey(trace.nodes, from, seq))
-  const rounds = Array.from({ length: round - firstRound + 1 }, (_, i) => actsOf(trace, firstRound + i))
+  const rounds = Array.from({ length: round - firstRound + 1 }, (_, i) =>
+    hasDrops ? actsWithLossesInPlace(trace, firstRound + i, flightOf) : actsOf(trace, firstRound + i),
+  )
   const probes: Probes = traceProbes(hasProbes ? rounds.flat() : [], {
     flightOf: (from, seq) => flightOf(from, originalSeq(seq)),
     kinds,
@@ -131,8 +135,11 @@ function readHappenings(source: StepSource, round: number): RoundHappenings {
       member === probe?.target && from === LIVE && to !== REMOVED
     return wake.changes.some(endsIt) ? probe : undefined
   }
-  const acts = actsOf(trace, round)
-  const waits = waitsIn(acts, flights, start, trace.ticksPerRound)
+  const waits = waitsIn(actsOf(trace, round), flights, start, trace.ticksPerRound)
+  const lostWaits = waits.filter(({ kind }) => kind === 'drop')
+  const acts = (rounds.at(-1) ?? []).filter(
+    (act) => !lostWaits.some(({ from, seq }) => from === act.from && seq === act.seq),
+  )
   const inOrder = waits.length === 0 ? acts : [...acts, ...waits].sort((a, b) => a.after - b.after)
   // A round can have 65,000 acts. Naming every field is many times faster than spreading them.
   const happenings = inOrder.map((act): Happening => {
@@ -167,9 +174,9 @@ function firstPausedRound({ frozen, frozenTick, tick }: Frame, { ticksPerRound }
   return Math.floor(firstTick / ticksPerRound)
 }
 
-type Wait = Omit<Act, 'kind'> & { readonly kind: 'wait' }
+type Wait = Omit<Act, 'kind'> & { readonly kind: 'wait' | 'drop' }
 
-/** Returns the messages that reach a paused node in the round that begins with `start`. */
+/** Returns the messages that reach a paused node in the round that begins with `start`, or are lost instead. */
 function waitsIn(
   acts: readonly Act[],
   flights: readonly InFlightMessage[],
@@ -183,18 +190,20 @@ function waitsIn(
     const ofTick = acts.filter((act) => act.tick === tick)
     for (const { kind, node } of ofTick)
       if (kind === 'freeze' || kind === 'resume' || kind === 'down') isPaused[node] = kind === 'freeze'
+    const isLost = ({ loss }: InFlightMessage): boolean => loss !== null && loss.tick <= tick
     const due = flights.filter(
       (flight) =>
-        isPaused[flight.to] && dueAt(flight, tick + 1) === tick && !(flight.loss && flight.loss.tick <= tick),
+        isPaused[flight.to] && dueAt(flight, tick + 1) === tick && (!isLost(flight) || isChosenLoss(flight)),
     )
     // The waits share the positions within one act, at which that act has not happened yet. It is the act
     // after a pause that begins in this tick, so that the node is seen to be paused.
     const next = ofTick[ofTick.findLastIndex(({ kind }) => kind === 'freeze') + 1] ?? ofTick.at(-1)
     const [before, end] = next ? [next.before, next.after] : [tick, tick + 1]
-    for (const [order, { from, seq, to }] of due.entries()) {
+    for (const [order, flight] of due.entries()) {
+      const { from, seq, to } = flight
       const after = before + ((end - before) * (order + 1)) / (due.length + 1)
       waits.push({
-        kind: 'wait',
+        kind: isLost(flight) ? 'drop' : 'wait',
         node: to,
         tick,
         before,

@@ -1,9 +1,10 @@
 /** Puts the run's caption under a view, with the graph's key where the legend lacks it, and the view's own tools. */
 
 import './captioned.css'
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useContext, useLayoutEffect, useRef, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { captionOf } from '../../model/caption/rules.ts'
+import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
 import { stepAtCursor } from '../../model/simulated/current-step.ts'
 import {
@@ -14,7 +15,9 @@ import {
   useShown,
   useViewState,
 } from '../../model/use-run.ts'
-import type { RunProps, SessionProps } from '../../session/session.ts'
+import { messageToLose } from '../../session/commands/lose-message.ts'
+import { peek, type RunProps, type SessionProps } from '../../session/session.ts'
+import { isChosenLoss } from '../../session/steps/chosen-losses.ts'
 import { replyTo } from '../../session/steps/reply.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
@@ -45,6 +48,7 @@ export function Captioned({ run, views, children }: Props) {
           {hasGraph && <KeyLine run={run} />}
           <div className="caption-tools">
             {simulation && <ReplyButton run={simulation} />}
+            {simulation && <LoseButton run={simulation} />}
             {simulation && <ReturnButton run={simulation} />}
             <StopFollowing run={run} />
             <div className="view-tools" ref={setSlot} />
@@ -141,6 +145,30 @@ function ReplyButton({ run: handle }: RunProps) {
   return (
     <button type="button" className="reply-button" onClick={() => void run.player.showArrival(reply)}>
       {showReply}
+    </button>
+  )
+}
+
+/** Drops the step's message. The button then stays, so that nothing moves under the pointer and the focus is kept. */
+function LoseButton({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const { lose } = useMessages().steps
+  // A node's own steps have no losses.
+  const isViewedAs = useIsViewedAs(run)
+  const compared = useContext(ComparedRunContext)
+  const { loseMessage } = run
+  const step = useCapabilities(run).hasTrace && loseMessage && !isViewedAs ? stepAtCursor(run) : null
+  const message = step ? messageToLose(step) : undefined
+  const named = message ?? step?.happenings.find(({ flight }) => isChosenLoss(flight))
+  if (!step || !named) return null
+  return (
+    <button
+      type="button"
+      className="lose-button"
+      aria-disabled={!message}
+      onClick={() => message && void loseMessage?.(message, compared ? peek(compared.run) : undefined)}
+    >
+      {step.happenings.length === 1 ? lose.only : lose.oneOfSeveral(named.from, named.node)}
     </button>
   )
 }

@@ -8,6 +8,7 @@ import type { Run, RunProps } from '../../../session/session.ts'
 import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
 import { subjectAt } from '../../../session/steps/filter.ts'
 import { callsUnderWay } from '../../../session/steps/happenings.ts'
+import { watchCluster } from '../../../session/steps/victims.ts'
 import { topicOf } from '../../../session/topic/topic.ts'
 import { observerOf } from '../../../session/view-as.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -31,7 +32,7 @@ export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: b
 }
 
 /** A number is a member. */
-type Followed = 'update' | 'network' | 'relay' | 'call' | number
+type Followed = 'update' | 'network' | 'relay' | 'call' | 'victims' | number
 
 /** Returns what the steps could keep to, whether or not the box is checked. Null unless the user is stepping. */
 function followedOf(run: Run): Followed | null {
@@ -41,7 +42,10 @@ function followedOf(run: Run): Followed | null {
   if (spreadingUpdate(run)) return 'update'
   const topic = topicOf(run)
   const subject = subjectAt(run, topic, run.frame)
-  if (subject === 'member') return topic.member
+  if (subject === 'member') {
+    const victims = watchCluster(run.schedule, run.frame).victims()
+    return victims.some((node) => node !== topic.member) ? 'victims' : topic.member
+  }
   return subject ?? (callsUnderWay(run, run.frame.tick).length > 0 ? 'call' : null)
 }
 
@@ -50,5 +54,6 @@ function labelsOf(subject: Followed, { steps, picture }: Messages): [brief: stri
   if (subject === 'network') return [steps.followsFault, steps.followsFaultTitle]
   if (subject === 'relay') return [picture.following.only, steps.followsNewsTitle]
   if (subject === 'call') return [steps.followsCall, steps.followsCallTitle]
+  if (subject === 'victims') return [steps.followsVictims, steps.followsVictimsTitle]
   return [steps.follows(subject), steps.followsTitle(subject)]
 }

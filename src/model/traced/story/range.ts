@@ -1,6 +1,6 @@
 /** Chooses the rounds that the diagram shows until the user pans or zooms. */
 import type { Run } from '../../../session/session.ts'
-import { isInTrouble } from '../../../session/steps/filter.ts'
+import { isInTrouble } from '../../../session/steps/victims.ts'
 import { truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import { observerInStep } from '../../simulated/current-step.ts'
