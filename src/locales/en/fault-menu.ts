@@ -66,7 +66,8 @@ export const enFaultMenu = ({ plural, number }: Format) => {
       from: 'Between',
       to: 'and',
       message: 'Message',
-      noMessage: 'No message is in flight right now.',
+      noMessage:
+        'No message is in flight. To drop one that has arrived, press Lose this message at its step.',
       /** `left` is the time until it arrives; null once it has. */
       messageOf: (kind: string, from: number, to: number, left: string | null): string =>
         `${nodeName(from)} → ${nodeName(to)}: ${kind}, ${left === null ? 'arrived, not yet read' : `arrives in ${left}`}`,

@@ -67,7 +67,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       from: '从',
       to: '到',
       message: '消息',
-      noMessage: '当前没有传输中的消息。',
+      noMessage: '当前没有在途消息。要丢弃已送达的消息，请在该步骤按“丢弃此消息”。',
       messageOf: (kind, from, to, left) =>
         `${nodeName(from)} → ${nodeName(to)}：${kind}，${left === null ? '已到达，未处理' : `${left}后到达`}`,
       truths: { up: '运行', frozen: '暂停', down: '宕机' },

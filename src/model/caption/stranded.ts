@@ -6,9 +6,8 @@ import { LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
-import { presenterFor } from '../presenters/registry.ts'
 import { recentFlights } from '../simulated/messages-in-flight.ts'
-import { startingSeeds } from '../traced/seed-retries.ts'
+import { startingSeeds, usesSeeds } from '../traced/seed-retries.ts'
 
 interface Stranded {
   readonly node: number
@@ -50,11 +49,7 @@ export function readStranded(run: Run, counts: DetectionCounts, t: Messages): St
       node <= schedule.scenario.params.seeds &&
       running.some((other) => other !== node && startingSeeds(run, other, frame.tick).includes(node))
     if (isSeed || (!run.samples && recentFlights(run).some(({ to }) => to === node))) continue
-    // Elsewhere a node knows its neighbours, or all addresses, in advance.
-    const { shape, meaning } = presenterFor(protocol).topology({ run, frame, t })
-    return shape === 'mesh' && !meaning
-      ? { node, seeds, knowsOnlySeeds, hasOthers: running.length > 1 }
-      : null
+    return usesSeeds(run, t) ? { node, seeds, knowsOnlySeeds, hasOthers: running.length > 1 } : null
   }
   return null
 }
