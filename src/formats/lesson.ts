@@ -5,7 +5,7 @@
 import { withFormerPreset } from '../migrations/comparisons.ts'
 import { IMPLIED_EDITION } from '../migrations/default-timeouts.ts'
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
-import { FURTHEST_TICK } from '../session/share/link.ts'
+import { FURTHEST_TICK, STEPPING, type Stepping } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
 import { roundTo, smallestStep } from '../sim/core/math/decimals.ts'
 import { readNumber } from '../sim/core/parameters/parameter.ts'
@@ -60,11 +60,13 @@ export interface QuestionJson {
   readonly source?: string
 }
 
-/** The playback speed, and the part of the view state that belongs to a moment. */
+/** The playback speed, the step, and the part of the view state that belongs to a moment. */
 type DisplayJson = {
   readonly [Key in (typeof DISPLAY_KEYS)[number]]?: NonNullable<ViewState[Key]>
 } & {
   readonly speed?: number | 'top'
+  /** Set if the stop ends on a step. */
+  readonly stepping?: Stepping
 }
 
 /** The answer form and the correct answer. */
@@ -239,13 +241,18 @@ function readDisplay(field: Field, nodes: number, registry: Registry, rules?: nu
     warn(field, 'ignored-value')
     return {}
   }
-  const given = objectOf(entriesOf(field, ['speed', ...DISPLAY_KEYS], OPEN), (part, key) => {
+  const given = objectOf(entriesOf(field, ['speed', 'stepping', ...DISPLAY_KEYS], OPEN), (part, key) => {
     if (key === 'speed') return part.value === 'top' ? part.value : cleanNumber(part, { fractional: true })
     if (['selected', 'focus', 'observer'].includes(key)) return cleanNumber(part, { unit: 'member' })
     return typeof part.value === 'string' ? part.value.trim().toLowerCase() : part.value
   })
   const speed = readSpeed(given.speed)
-  const display = { ...(speed && { speed: writeSpeed(speed) ?? speed }), ...readViewState(given, nodes) }
+  const stepping = STEPPING.find((one) => one === given.stepping)
+  const display = {
+    ...(speed && { speed: writeSpeed(speed) ?? speed }),
+    ...(stepping && { stepping }),
+    ...readViewState(given, nodes),
+  }
   for (const [key, value] of Object.entries(given))
     if (value !== null && !(key in display)) warn(childOf(field, key), 'ignored-value')
   const twin = display.twin && withFormerPreset(display.twin, rules, registry)

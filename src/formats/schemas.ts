@@ -11,7 +11,7 @@ import { enViewNames } from '../locales/en/views.ts'
 import { createFormat } from '../locales/format.ts'
 import { parameterHint } from '../locales/label.ts'
 import type { ParameterText } from '../locales/types.ts'
-import { FURTHEST_TICK } from '../session/share/link.ts'
+import { FURTHEST_TICK, STEPPING } from '../session/share/link.ts'
 import type { Fault } from '../sim/core/actions/fault.ts'
 import { LOSS } from '../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
@@ -283,11 +283,12 @@ const FORMS: { readonly [Kind in keyof typeof FORM_KEYS]: Record<(typeof FORM_KE
 
 const VIEW = { enum: Object.keys(enViewNames) }
 const AS_SAVED = { type: 'object', description: 'As the playlist editor writes it.' }
-const DISPLAY = object<['speed', ...typeof DISPLAY_KEYS]>({
+const DISPLAY = object<['speed', 'stepping', ...typeof DISPLAY_KEYS]>({
   speed: {
     anyOf: [{ type: 'number', exclusiveMinimum: 0 }, { const: 'top' }],
     description: 'Rounds per second.',
   },
+  stepping: { enum: STEPPING, description: 'Shows the step at which the stop ends, as Next step does.' },
   selected: NODE,
   focus: NODE,
   observer: NODE,

@@ -128,6 +128,8 @@ export interface Question extends LessonSetup {
   readonly phases?: readonly QuestionPhase[]
   /** The tick at which the run waits for the student's guess. */
   readonly askedTick: number
+  /** Set if a playlist's stop ends on a step. `Stepping` in the session describes the values. */
+  readonly stepping?: 'topic' | 'all' | undefined
   /** The answer is known by this round, whatever the seed. */
   readonly lastRound: number
   readonly form: AnswerForm

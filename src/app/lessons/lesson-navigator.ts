@@ -9,7 +9,7 @@ import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { openScenarioBranch } from './lesson-branch.ts'
 import { showEvidence } from './lesson-evidence.ts'
-import { type LessonContext, readQuestionOutcome } from './lesson-state.ts'
+import { type LessonContext, phasesOf, readQuestionOutcome } from './lesson-state.ts'
 
 export interface LessonNavigator {
   /** Returns whether a run is still being loaded. */
@@ -107,11 +107,15 @@ export function createLessonNavigator(
   }
 
   /** Seeks to the tick at which the question is asked, and plays from there in the `run` phase. */
-  const showStart = async ({ askedTick: start = 0 }: Question, request: number): Promise<void> => {
+  const showStart = async (question: Question, request: number): Promise<void> => {
+    const { askedTick: start = 0, stepping } = question
     const { question: at, phase } = store.get()
     player.hold(start)
     await player.seek(start)
-    if (request !== latestRequest || phase === 'ask') return
+    if (request !== latestRequest) return
+    // A still asks its question about the step that it shows.
+    if (phase === 'ask')
+      return phasesOf(question).includes('run') ? undefined : run.resumeStepping(start, stepping)
     isRewinding = false
     player.hold(store.get().outcomes[at]?.tick ?? null)
     player.playThrough()
@@ -133,8 +137,13 @@ export function createLessonNavigator(
     if (!outcome) return
     // The final picture is of the whole cluster.
     const step = store.get().isFinished ? null : outcome.step
+    const stepping = lesson.questions[shownIndex()]?.stepping
+    const { cursorTick, lastMove } = player.store.get()
     if (step) await player.showStep(step)
-    else if (player.store.get().cursorTick !== outcome.tick) await player.seek(outcome.tick)
+    // Seeking also stops playback, and closes a step that the stop before has shown at this position.
+    else if (cursorTick !== outcome.tick || stepping || lastMove === 'message')
+      await player.seek(outcome.tick)
+    if (request === latestRequest) run.resumeStepping(outcome.tick, stepping)
     // In classroom mode, the class first discusses what it saw.
     if (request === latestRequest && store.get().phase !== 'stopped') await showEvidence(context)
   }

@@ -10,12 +10,19 @@ import { IMPLIED_EDITION, readStoredScenario } from '../../migrations/default-ti
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
-import { readSpeed, writeSpeed } from '../player/player-state.ts'
+import { type PlayerState, readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
 import type { inflate } from './deflate.ts'
 
 /** What Next step kept to when it led to a position: the topic's steps, or all of them. */
-const STEPPING = ['topic', 'all'] as const
+export const STEPPING = ['topic', 'all'] as const
+export type Stepping = (typeof STEPPING)[number]
+
+/** Returns undefined unless the cursor rests on a step. */
+export function steppingOf({ lastMove, playing, followsFocus }: PlayerState): Stepping | undefined {
+  if (lastMove !== 'message' || playing) return undefined
+  return followsFocus ? 'topic' : 'all'
+}
 
 /** A link's contents. */
 export interface SharedRun {
@@ -23,7 +30,7 @@ export interface SharedRun {
   /** The cursor's position. */
   readonly tick: number
   /** Set if a step is in the spotlight. The position does not tell, since a step may end where a tick does. */
-  readonly stepping?: (typeof STEPPING)[number] | undefined
+  readonly stepping?: Stepping | undefined
   /** Rounds per second. If absent, the current or default speed applies. */
   readonly speed?: number | undefined
   /** The view state. Omitted fields have their defaults. */

@@ -18,7 +18,14 @@ import { type Device, megabytesToConfirm } from '../samples/limits.ts'
 import type { ViewState } from '../view-state.ts'
 import { renumberVisit } from '../visits.ts'
 import { type FailedTest, type SavedRun, serializeRunFile } from './file.ts'
-import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
+import {
+  checkSharedDigest,
+  MAXIMUM_CHARACTERS,
+  type SharedRun,
+  type Stepping,
+  steppingOf,
+  writeFragment,
+} from './link.ts'
 
 export interface ShareCommands {
   /**
@@ -26,9 +33,9 @@ export interface ShareCommands {
    * to be read back.
    */
   fragment(overrides?: Partial<SharedRun>): Result<string>
-  /** Returns the contents for a file, with all branches. */
+  /** Returns the run with all branches, as the browser stores it. */
   saved(): SavedRun
-  /** Returns that file's text. Shows an error if it is too long to open again. */
+  /** Returns the text of a file to send, which has no script but the one shown. Shows an error if it is too long to open again. */
   fileText(failedTest?: FailedTest): Result<string>
   /**
    * Opens a parsed file and adds its branches, if the user agrees to the memory that it needs. With `instead`,
@@ -37,6 +44,8 @@ export interface ShareCommands {
   openSaved(saved: SavedRun, instead?: boolean): Promise<Result<SavedRun>>
   /** Opens a parsed link beside the current run. */
   openLink(shared: SharedRun): Promise<Result<SavedRun>>
+  /** Shows the step that a link or a playlist's stop was made at, if any, provided that the cursor is at its `tick`. */
+  resumeStepping(tick: number, stepping: Stepping | undefined): void
   /** Exports the trace up to the cursor, in parts. Without a full trace it shows an error and returns none. */
   export(to: ExportFormat): Promise<string[]>
 }
@@ -62,17 +71,17 @@ export function createShareCommands(
     return (focus ?? selected ?? followed.member) === followed.member ? null : followed.member
   }
   const share = (overrides: Partial<SharedRun> = {}): SharedRun => {
-    const { cursorTick, roundsPerSecond: speed, playing, lastMove, followsFocus } = cursor.store.get()
+    const { cursorTick, roundsPerSecond: speed } = cursor.store.get()
     const {
       scenario = wanted.scenario,
       tick = wanted.isPending ? wanted.tick : cursorTick,
       viewState: view = viewState.get(),
     } = overrides
-    const isAtStep = lastMove === 'message' && !playing && tick === cursorTick
+    const stepping = tick === cursorTick && steppingOf(cursor.store.get())
     return {
       scenario,
       tick,
-      ...(isAtStep && { stepping: followsFocus ? 'topic' : 'all' }),
+      ...(stepping && { stepping }),
       speed,
       digest: wanted.isPending ? null : cursor.digest(),
       rules: RULES_EDITION,
@@ -82,14 +91,17 @@ export function createShareCommands(
     }
   }
   const saved = (): SavedRun => ({ ...share(), branches: wanted.branches, branch: store.get().branch })
+  const resumeStepping: ShareCommands['resumeStepping'] = (tick, stepping) => {
+    if (stepping && cursor.store.get().cursorTick === tick)
+      cursor.store.set({ lastMove: 'message', followsFocus: stepping === 'topic' })
+  }
   const openShared = async (shared: SharedRun): Promise<void> => {
     viewState.open(shared.viewState)
     if (hiddenFollowed(shared.scenario, viewState.get()) !== null)
       viewState.dispatch({ type: 'follow', update: null })
     if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
     await wanted.caughtUp()
-    if (shared.stepping && cursor.store.get().cursorTick === shared.tick)
-      cursor.store.set({ lastMove: 'message', followsFocus: shared.stepping === 'topic' })
+    resumeStepping(shared.tick, shared.stepping)
     resolveFollowedRound()
     const checked = reportError(checkSharedDigest(share(), shared))
     if (checked.ok && comparisonMayDiffer(shared.rules, shared.scenario, viewState.get().twin, registry))
@@ -163,6 +175,7 @@ export function createShareCommands(
       return fragment.length > MAXIMUM_CHARACTERS ? err('too-long-for-link') : ok(fragment)
     },
     saved,
+    resumeStepping,
     fileText: (failedTest) => reportError(serializeRunFile({ ...saved(), failedTest })),
     openSaved,
     openLink: (shared) => openSaved({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0 }),

@@ -79,7 +79,13 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
 }
 
 function toQuestion(stop: QuestionJson, scenario: Scenario): Question {
-  const { asked, answered = asked, view = 'graph', display: { speed, ...display } = {}, form } = stop
+  const {
+    asked,
+    answered = asked,
+    view = 'graph',
+    display: { speed, stepping, ...display } = {},
+    form,
+  } = stop
   const { ticksPerRound } = scenario.params
   const right: Answer = form ? [form.right].flat() : []
   const isTick = typeof answered === 'number'
@@ -89,6 +95,7 @@ function toQuestion(stop: QuestionJson, scenario: Scenario): Question {
     roundsPerSecond: readSpeed(speed) ?? DEFAULT_ROUNDS_PER_SECOND,
     phases: phasesOfStop(stop),
     askedTick: asked,
+    stepping,
     lastRound: isTick
       ? Math.ceil(answered / ticksPerRound)
       : Math.ceil(asked / ticksPerRound) + MAX_ROUNDS_TO_EVENT,

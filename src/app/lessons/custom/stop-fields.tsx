@@ -19,7 +19,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { usePage } from '../../page.ts'
 import { ownPlaylist, takeMoment } from './playlist.ts'
-import { completeForm, endOf, type Stop, showMoment } from './stops.ts'
+import { completeForm, endOf, type Stop, showMoment, withRange } from './stops.ts'
 
 interface Props extends RunProps {
   readonly stop: Stop
@@ -96,8 +96,7 @@ function RoundFields({ id, place, stop, scenario: { params }, edit }: FieldsProp
   const [from, to] = [Math.floor(stop.asked), Math.floor(endOf(stop))]
   const endsAtEvent = typeof stop.answered === 'object'
   const last = MAX_ROUNDS * ticksPerRound
-  const setRange = (asked: number, answered: number): void =>
-    edit(endsAtEvent ? { asked } : { asked, answered: answered > asked ? answered : undefined })
+  const setRange = (asked: number, end: number): void => edit(withRange(stop, asked, end))
   const field = (
     key: 'from' | 'to',
     tick: number,

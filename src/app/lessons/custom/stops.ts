@@ -5,6 +5,7 @@ import { pageSettings } from '../../../session/page-parts.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
 import { divergence } from '../../../session/recording/divergence.ts'
 import type { Run, RunHandle } from '../../../session/session.ts'
+import { steppingOf } from '../../../session/share/link.ts'
 import { explicitMember } from '../../../session/topic/topic-reducer.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
@@ -32,6 +33,7 @@ export function endOf({ asked, answered }: Moment): number {
 export function captureMoment(run: Run, previous: Moment | undefined, snapshot = snapshotOf(run)): Moment {
   const { scenario, viewState, topic } = snapshot
   const { cursorTick, roundsPerSecond } = snapshot.player
+  const stepping = steppingOf(snapshot.player)
   // A comparison that is kept but not shown would start a second cluster for nothing.
   const twin = viewState.view === COMPARE ? viewState.twin : null
   // The stop's text may name the accused member, so the page must not pick another.
@@ -52,6 +54,7 @@ export function captureMoment(run: Run, previous: Moment | undefined, snapshot =
     view: viewState.view,
     display: {
       speed: writeSpeed(roundsPerSecond) ?? roundsPerSecond,
+      ...(stepping && { stepping }),
       ...Object.fromEntries(DISPLAY_KEYS.filter((key) => key in shown).map((key) => [key, shown[key]])),
     },
   }
@@ -65,12 +68,24 @@ export async function showMoment(run: RunHandle, stop: Moment): Promise<void> {
   const found = same.find(({ id }) => id === branch) ?? same[0]
   if (found) await run.switchBranch(found.id)
   else if (!(await run.load(scenario)).ok) return
-  const { speed: _, ...display } = stop.display ?? {}
+  const { speed: _, stepping, ...display } = stop.display ?? {}
   const now = run.viewState.get()
   // A stop does not inherit presentation mode.
   const { present: _present, ...page } = pageSettings(now)
   run.viewState.open({ ...display, view: stop.view ?? 'graph', ...page, clicker: now.clicker })
   await run.player.seek(endOf(stop))
+  run.resumeStepping(endOf(stop), stepping)
+}
+
+/** Returns the change that gives a stop other ticks. With another end, it no longer ends on its step. */
+export function withRange(stop: Moment, asked: number, end: number): Partial<QuestionJson> {
+  if (typeof stop.answered === 'object') return { asked }
+  const { stepping, ...display } = stop.display ?? {}
+  return {
+    asked,
+    answered: end > asked ? end : undefined,
+    ...(stepping && end !== endOf(stop) && { display }),
+  }
 }
 
 /** Returns the stop as a file holds it, without empty texts and without answers that are not ready. */
