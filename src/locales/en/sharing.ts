@@ -54,7 +54,8 @@ export const enSharing = (format: Format) => ({
     shrink: 'Shrink',
     codeTooLong: 'This link is too long for a QR code.',
     file: 'File',
-    fileHelp: 'One file with all branches. To open it, you can also drop it on the page.',
+    fileHelp:
+      'One file with all branches, except those that run another script. To open it, you can also drop it on the page.',
     save: 'Save',
     open: 'Open …',
     export: 'Export for other tools',

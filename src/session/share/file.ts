@@ -1,5 +1,5 @@
 /**
- * The run file format: versioned JSON with everything that a link holds, plus all branches. Files are
+ * The run file format: versioned JSON with everything that a link holds, plus the branches. Files are
  * untrusted input.
  */
 import { readStoredScenario } from '../../migrations/default-timeouts.ts'
@@ -32,6 +32,21 @@ const VERSION = 1
 /** In characters. */
 export const MAX_FILE_LENGTH = 20_000_000
 const MAXIMUM_NAME_CHARACTERS = 80
+
+/**
+ * Leaves out the branches that have another script than the current one. A file is sent to others, and must not give
+ * away text that its sender does not see.
+ */
+export function withoutOtherScripts(run: SavedRun): SavedRun {
+  const shown = run.scenario.code?.text
+  const kept = run.branches.filter(({ scenario: { code } }) => !code || code.text === shown)
+  const newIds = new Map(kept.map(({ id }, index) => [id, index]))
+  const branches = kept.map((branch, id): Branch => {
+    const parent = newIds.get(branch.parent ?? -1) ?? null
+    return { ...branch, id, parent, cause: parent === null ? null : branch.cause }
+  })
+  return { ...run, branches, branch: newIds.get(run.branch) as number }
+}
 
 /**
  * Serialises a run, or fails if the file would be too long to open again. The length is checked branch by

@@ -17,7 +17,7 @@ import { recordingKindOf } from '../recording/recording.ts'
 import { type Device, megabytesToConfirm } from '../samples/limits.ts'
 import type { ViewState } from '../view-state.ts'
 import { renumberVisit } from '../visits.ts'
-import { type FailedTest, type SavedRun, serializeRunFile } from './file.ts'
+import { type FailedTest, type SavedRun, serializeRunFile, withoutOtherScripts } from './file.ts'
 import {
   checkSharedDigest,
   MAXIMUM_CHARACTERS,
@@ -176,7 +176,7 @@ export function createShareCommands(
     },
     saved,
     resumeStepping,
-    fileText: (failedTest) => reportError(serializeRunFile({ ...saved(), failedTest })),
+    fileText: (failedTest) => reportError(serializeRunFile({ ...withoutOtherScripts(saved()), failedTest })),
     openSaved,
     openLink: (shared) => openSaved({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0 }),
     export: (to) => commands.hold(() => wanted.read(() => exportTrace(to))),
