@@ -138,6 +138,31 @@ test('neither a class’s vote nor a prediction that was not run is handed in', 
   expect(await copyAnswers(page)).not.toContain('You said')
 })
 
+test('a vote that a clicker runs is not handed in, and a student can go on alone', async ({ page }) => {
+  await openPage(page, '/?lesson=rumour')
+  await waitForPicture(page)
+  await slider(page).fill('20')
+  await page.keyboard.press('PageDown')
+  await expect(page.getByText('A vote is not handed in.')).toBeVisible()
+  await page.reload()
+  await waitForPicture(page)
+  await expect(page.getByText('A vote is not handed in.')).toBeVisible()
+  await expect(slider(page)).toHaveValue('20')
+  await page.keyboard.press('PageDown')
+  await expect(slider(page)).toBeHidden()
+  await openPage(page, '/?lesson=rumour&at=3-ask')
+  expect(await copyAnswers(page)).not.toContain('You said')
+
+  await openPage(page, '/?lesson=asking')
+  await waitForPicture(page)
+  await slider(page).fill('7')
+  await page.keyboard.press('PageDown')
+  await press(page, 'Answer for myself', 'Run it')
+  await expect(slider(page)).toBeHidden()
+  await openPage(page, '/?lesson=asking&at=3-ask')
+  expect(await copyAnswers(page)).toContain('You said 7')
+})
+
 test('Share offers the open lesson from its start, and its run second', async ({ page }) => {
   const link = page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true })
   await openPage(page)

@@ -128,7 +128,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
           texts={text}
           session={session}
           state={state}
-          stored={isPresented ? null : (work.answers[question] ?? null)}
+          stored={state.inClass ? null : (work.answers[question] ?? null)}
           earlier={work.earlier[question] ?? null}
         />
       )}
@@ -252,7 +252,10 @@ function listenToClicker(session: LessonSession): () => void {
     // Otherwise the panel would scroll.
     event.preventDefault()
     event.stopPropagation()
+    const { inClass, phase, question, guesses } = session.get()
     session.setInClass(true)
+    // A student may have meant to scroll. Before their prediction is run as a vote, the card says that it would be.
+    if (step > 0 && !inClass && phase === 'ask' && guesses[question]) return
     if (step > 0) session.next()
     else session.back()
   }

@@ -129,13 +129,14 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
       const kept = typedWork<LessonState['guesses']>(`predictions ${storedAs}`)
       const drafts = kept.read() ?? []
       const stored = storedAnswers(storedAs, found.lesson).map((answer) => answer?.guess ?? null)
-      // A class's votes stay in the tab. They are not the predictions of this browser's student.
-      const isPresented = (): boolean => run.viewState.get().present
+      const keptInClass = typedWork<true>(`in class ${storedAs}`)
+      const inClass = run.viewState.get().present || keptInClass.read() === true
       const started = startLesson(peek(run), found.lesson, {
         branchName: branchNames(found.title),
         at,
-        guesses: isPresented() ? drafts : stored,
+        guesses: inClass ? drafts : stored,
         drafts,
+        inClass,
         isPageLoad: page.route.get().navigations === 0,
         onFinish: () => markCompleted(page, name),
       })
@@ -155,13 +156,16 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
         const isJustRun = before.phase === 'ask' && before.question === now.question
         before = now
         writeLessonPosition(page.route, name, now)
-        recordAnswer(sheet, now, isJustRun && !isPresented())
+        // A class's votes stay in the tab. They are not the predictions of this browser's student.
+        recordAnswer(sheet, now, isJustRun && !now.inClass)
         const firstToRun = now.phase === 'ask' ? now.question : now.question + 1
-        kept.write(now.guesses.map((guess, i) => (i >= firstToRun || isPresented() ? guess : null)))
+        kept.write(now.guesses.map((guess, i) => (i >= firstToRun || now.inClass ? guess : null)))
+        keptInClass.write(now.inClass || undefined)
       })
       leave = () => {
         stopWatching()
         kept.write(undefined)
+        keptInClass.write(undefined)
         void started.leave()
       }
       writeLessonPosition(page.route, name, started.get())

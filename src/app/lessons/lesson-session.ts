@@ -50,6 +50,8 @@ interface LessonSessionOptions {
   readonly guesses?: LessonState['guesses']
   /** What the student had entered before a reload, for the questions that are still to be asked. */
   readonly drafts?: LessonState['guesses']
+  /** Whether to start in classroom mode. */
+  readonly inClass?: boolean
   /** Whether the page has loaded with this lesson, and so may have restored its run. */
   readonly isPageLoad?: boolean
   onFinish?(): void
@@ -66,6 +68,7 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
   const answered = at.phase === 'ask' ? at.question : at.question + 1
   store.set({
     guesses: lesson.questions.map((_, i) => (i < answered ? options.guesses : options.drafts)?.[i] ?? null),
+    inClass: options.inClass ?? false,
   })
   const visiting = run.visit({ kind: 'lesson' })
   const nav = createLessonNavigator(context, options.branchName)

@@ -41,7 +41,7 @@ export interface LessonState {
   readonly isPreparing: boolean
   /** Whether the run has paused on a step before its answer, and waits to be continued. */
   readonly isPaused: boolean
-  /** Classroom mode: the lesson advances without a guess. */
+  /** Classroom mode: the lesson advances without a guess, and a guess is the class's vote. */
   readonly inClass: boolean
   /** Whether the student has finished. A question's answer then replaces the closing exercise's run, if that is unchanged. */
   readonly isFinished: boolean

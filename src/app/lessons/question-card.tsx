@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { fillFigures, keepUnits, type QuestionText } from '../../lessons/lesson-text.ts'
-import { useLive } from '../../model/use-run.ts'
+import { useLive, useViewState } from '../../model/use-run.ts'
 import { runOthers, withOtherSeeds } from '../../session/other-runs.ts'
 import type { Run, RunHandle, RunProps } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
@@ -40,6 +40,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, sto
   const messages = useMessages()
   const { lessons } = messages
   const { phase, inClass, isAway } = state
+  const isPresented = useViewState(handle, ({ present }) => present)
   const guess = state.guesses[state.question] ?? null
   const result = state.outcomes[state.question] ?? null
   const outcome = result?.didHappen ? result : null
@@ -82,6 +83,14 @@ export function QuestionCard({ run: handle, question, texts, session, state, sto
         <p className="lesson-happened">{keepUnits(lessons.didNotHappen(question.lastRound))}</p>
       )}
       {phase === 'ask' && inClass ? <p className="lesson-hands">{lessons.hands}</p> : null}
+      {phase === 'ask' && inClass && !isPresented && (
+        <p className="note lesson-vote">
+          {lessons.voteNotHandedIn}
+          <button type="button" onClick={() => session.setInClass(false)}>
+            {lessons.answerMyself}
+          </button>
+        </p>
+      )}
       <GuessInput
         run={run}
         form={question.form}

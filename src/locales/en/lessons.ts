@@ -182,6 +182,8 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   nextLesson: 'Next lesson',
   toYourRun: 'Go to the playground',
   hands: 'Raise your hands: who expects what?',
+  voteNotHandedIn: 'A vote is not handed in.',
+  answerMyself: 'Answer for myself',
   away: 'This is not the lesson’s run. Look around as long as you like.',
   comeBack: 'Back to the lesson',
   home: 'Your run',

@@ -176,6 +176,8 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   nextLesson: '下一课',
   toYourRun: '前往演练场',
   hands: '请举手表决。',
+  voteNotHandedIn: '表决结果不计入你的答案。',
+  answerMyself: '自己作答',
   away: '这不是本课的运行。你可以随意看看。',
   comeBack: '回到本课',
   home: '你的运行',
