@@ -38,6 +38,7 @@ interface Entry {
   readonly run: string
   /** See `Router`. Missing from the entries of earlier releases. */
   readonly firstLink?: string
+  readonly hostTexts?: readonly string[]
 }
 
 const PLAYGROUND: Route = { page: 'playground', lesson: null, at: null, fragment: '' }
@@ -85,6 +86,10 @@ export function asksForLogs(route: Route): boolean {
 export interface Router extends Watched<Route & { readonly navigations: number }> {
   /** Identifies the link with which the page was opened, also after its address has changed and it has reloaded. */
   readonly firstLink: string
+  /** Returns the digests of the scripts and captions that a frame's host has given it, also before a reload. */
+  hostTexts(): readonly string[]
+  /** Stores those digests in the current history entry. */
+  storeHostTexts(digests: readonly string[]): void
   /** Goes to a route. With `replace`, Back skips the current one. */
   navigate(target: Partial<Route>, options?: { readonly replace?: boolean }): void
   /** Updates the address of what is already showing, such as the position in a lesson. */
@@ -108,6 +113,7 @@ export function createRouter(browser: Window): Router {
   let session = currentEntry()?.session ?? performance.timeOrigin
   const firstLink =
     currentEntry()?.firstLink ?? digestOfText(JSON.stringify([location.pathname, first, location.hash]))
+  let hostTexts = currentEntry()?.hostTexts
 
   function runFragment(): string {
     const isContent = location.hash === store.get().fragment && !showsOwnRun(store.get())
@@ -129,7 +135,7 @@ export function createRouter(browser: Window): Router {
 
   function writeEntry(url: string, run: string, method: HistoryMethod = 'replaceState'): void {
     try {
-      history[method]({ session, run, firstLink } satisfies Entry, '', url)
+      history[method]({ session, run, firstLink, ...(hostTexts && { hostTexts }) } satisfies Entry, '', url)
     } catch {
       // Some frames may not change their address, and Safari limits how often. The pages work without it.
     }
@@ -141,6 +147,11 @@ export function createRouter(browser: Window): Router {
     get: store.get,
     watch: store.watch,
     firstLink,
+    hostTexts: () => hostTexts ?? [],
+    storeHostTexts(digests) {
+      hostTexts = digests
+      writeEntry(location.href, runFragment())
+    },
     navigate(target, { replace = false } = {}) {
       const next = { ...PLAYGROUND, ...target }
       if (routeUrl(next, location.href).href === routeUrl(store.get(), location.href).href) return

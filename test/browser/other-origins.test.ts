@@ -69,6 +69,17 @@ async function connect(page) {
     )
 }
 
+/** Sends the frame to another page and back, once its address holds `text`. */
+async function sendAwayAndBack(page, text) {
+  await expect.poll(() => textOf(page.frames()[1].url())).toContain(text)
+  await page.evaluate(() => {
+    window.guest.location = '/away'
+  })
+  await expect(page.frameLocator('iframe').getByText('Host', { exact: true })).toBeVisible()
+  await page.evaluate(() => history.back())
+  await expect.poll(() => textOf(page.frames()[1].url())).toContain(text)
+}
+
 test('an opener gets a port only if it has the page’s origin', async ({ page, baseURL }) => {
   await writeInLab(page)
   const [own] = await Promise.all([page.waitForEvent('popup'), openAsHost(page, '/?at=lab', 'window')])
@@ -120,13 +131,7 @@ test('a host cannot get the stored script by sending its frame away and back', a
   await writeInLab(page)
   await page.goto(otherOrigin())
   await openAsHost(page, `${baseURL}?at=lab`, 'frame')
-  await expect.poll(() => textOf(page.frames()[1].url())).toContain(SECRET)
-  await page.evaluate(() => {
-    window.guest.location = '/away'
-  })
-  await expect(page.frameLocator('iframe').getByText('Host')).toBeVisible()
-  await page.evaluate(() => history.back())
-  await expect.poll(() => textOf(page.frames()[1].url())).toContain(SECRET)
+  await sendAwayAndBack(page, SECRET)
   const send = await connect(page)
   expect(await send('link')).toEqual(REFUSAL)
 
@@ -135,7 +140,7 @@ test('a host cannot get the stored script by sending its frame away and back', a
   expect(textOf((await send('link')).answer)).toContain('by the host')
 })
 
-test('a host reads the script and the caption that it embedded, whatever is stored', async ({
+test('a host reads the script and the caption that it embedded, whatever is stored, also after Back', async ({
   page,
   baseURL,
 }) => {
@@ -147,4 +152,11 @@ test('a host reads the script and the caption that it embedded, whatever is stor
   await expect(page.frameLocator('iframe').getByText('Week 3').first()).toBeVisible()
   const send = await connect(page)
   expect(textOf((await send('link')).answer)).toMatch(/by the host.*Week 3/)
+
+  await sendAwayAndBack(page, 'by the host')
+  const sendAgain = await connect(page)
+  expect(await sendAgain('link')).not.toHaveProperty('error')
+  await sendAgain('load', { ...scenario, code: { ...scenario.code, text: `// loaded\n${STARTER_SCRIPT}` } })
+  await sendAwayAndBack(page, 'loaded')
+  expect(textOf((await (await connect(page))('link')).answer)).toContain('loaded')
 })

@@ -21,6 +21,7 @@ const RETRY_WINDOW_MS = 2000
 export function listenToHost(page: Page, api: Playground): void {
   const run = peek(page.run)
   const guard = storedTextGuardOf(page)
+  if (parent !== window) guard.watchHostTexts()
   // Scrolling past the frame is no use of it, so a mere touch does not count.
   for (const type of ['click', 'keydown'])
     addEventListener(type, ({ isTrusted }) => isTrusted && guard.noteUse(), { capture: true })

@@ -3,6 +3,7 @@
  * page may then open a script or a caption from the browser's storage by itself.
  */
 
+import { digestOfText } from '../../sim/core/records/digest.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import type { Playground } from '../api/api.ts'
 import type { Page } from '../page.ts'
@@ -10,7 +11,12 @@ import type { Page } from '../page.ts'
 /** The methods whose answer holds the run's script or its caption. */
 const RETURNS_TEXT: readonly (keyof Playground)[] = ['link', 'edit', 'twin']
 
+/** A history entry remembers this many of the host's texts. */
+const MAX_HOST_TEXTS = 50
+
 export interface StoredTextGuard {
+  /** Starts noting what the frame opens for its host, so that Back does not make it look like the user's text. */
+  watchHostTexts(): void
   /** Call this before the page opens a run from storage without being asked by the user. */
   noteStoredRun(): void
   /** Call this when the user clicks or types in the page. */
@@ -27,19 +33,36 @@ export function isRevisitedEntry(): boolean {
 
 export const storedTextGuardOf = (page: Page): StoredTextGuard => page.feature(createStoredTextGuard)
 
-function createStoredTextGuard({ run, language }: Page): StoredTextGuard {
+function createStoredTextGuard({ run, route, language }: Page): StoredTextGuard {
   let hasStoredRun = false
   let isUsed = false
-  const hostScripts = new Set<string | undefined>([undefined])
 
-  const refuseStoredText = (): void => {
-    if (isUsed || !hasStoredRun) return
+  const shownTexts = (): string[] => {
     const { scenario, wantedScenario } = run.store.get()
-    const hasStoredScript = [scenario, wantedScenario].some(({ code }) => !hostScripts.has(code?.text))
-    if (hasStoredScript || run.viewState.get().caption !== null)
+    const texts = [scenario.code?.text, wantedScenario.code?.text, run.viewState.get().caption]
+    return texts.filter((text) => typeof text === 'string')
+  }
+  /** Spares computing a script's digest on every change of the run. */
+  const knownTexts = new Set<string>()
+  const isHostText = (text: string): boolean =>
+    knownTexts.has(text) || route.hostTexts().includes(digestOfText(text))
+  const noteHostText = (text: string): void => {
+    if (!isHostText(text))
+      route.storeHostTexts([...route.hostTexts(), digestOfText(text)].slice(-MAX_HOST_TEXTS))
+    knownTexts.add(text)
+  }
+  const refuseStoredText = (): void => {
+    if (!isUsed && hasStoredRun && !shownTexts().every(isHostText))
       throw new Error(language.get().t.embed.storedText)
   }
   return {
+    watchHostTexts() {
+      const note = (): void => {
+        if (!isUsed && !hasStoredRun) shownTexts().forEach(noteHostText)
+      }
+      for (const { watch } of [run.store, run.viewState]) watch(note)
+      note()
+    },
     noteStoredRun() {
       hasStoredRun = true
     },
@@ -54,7 +77,8 @@ function createStoredTextGuard({ run, language }: Page): StoredTextGuard {
         refuseStoredText()
         throw error
       })
-      if (command === 'load') hostScripts.add((answer as Scenario).code?.text)
+      const loaded = command === 'load' && (answer as Scenario).code
+      if (loaded) noteHostText(loaded.text)
       // The stored run may have opened while the call was waiting.
       if (returnsText) refuseStoredText()
       return answer
