@@ -57,7 +57,7 @@ export function describeEntry(knowledge: Knowledge, member: number): string {
 }
 
 function evidenceOf(
-  { protocol, observer, lists, informantOf, goodbyeOf, timeoutMs, t }: Knowledge,
+  { protocol, observer, lists, informantOf, goodbyeOf, t }: Knowledge,
   member: number,
 ): string | undefined {
   const { evidence } = t.observer
@@ -72,7 +72,7 @@ function evidenceOf(
   if (ageMs !== null && ageMs < 0) return evidence.future(t.format.exactSeconds(-ageMs))
   if (ageMs !== null) {
     const age = t.format.exactSeconds(ageMs)
-    return isTimestamp(protocol) && timeoutMs !== null ? evidence.timestamp(age) : evidence.heartbeat(age)
+    return isTimestamp(protocol) ? evidence.timestamp(age) : evidence.heartbeat(age)
   }
   if (!isSuspectedOrFailed(row.belief)) return undefined
   const { onset, reason } = lists.summary(observer, row, true)

@@ -1,5 +1,5 @@
 /** What the cluster says when it is viewed as n2. */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { breakInSecret } from '../../../src/app/playground/view-as/secret-fault.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
@@ -11,7 +11,10 @@ import { tableOf } from '../../../src/sim/core/members/holding.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { actsOf } from '../../../src/sim/trace/queries/acts.ts'
 import { supportedViews, viewsFor } from '../../../src/views/registry.ts'
 import { drawGraph, textsIn } from '../../support/graph.ts'
@@ -21,7 +24,9 @@ const PARAMS = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, laten
 const KILL = { at: 80, kind: 'kill', node: 3 }
 
 async function viewedAt(tick, actions = [], scenario = { nodes: 5, params: PARAMS }) {
-  const run = openLocalRun(readScenario({ ...scenario, actions }, WORKER_REGISTRY).value)
+  const run = openLocalRun(readScenario({ ...scenario, actions }, WORKER_REGISTRY).value, {
+    startEngine: (next) => createLocalRun(next, LOCAL_REGISTRY),
+  })
   await drawAt(run, tick)
   viewAs(run, 2)
   return run
@@ -36,6 +41,12 @@ async function nextStep(run) {
 }
 
 describe('with the truth hidden', () => {
+  test('a script’s timestamps are not called heartbeats', async () => {
+    const run = await viewedAt(100, [KILL], { nodes: 5, params: PARAMS, code: { text: TIMESTAMPS } })
+    const cluster = readCluster(run, en)
+    expect(cluster.describe(3)).toMatch(/^n2 believes that n3 is alive: the latest timestamp is .* old\.$/)
+  })
+
   test('a verdict comes with its subtraction', async () => {
     const run = await viewedAt(170, [KILL])
     const seconds = run.frame.stamps[2 * 5 + 3] / 1000
@@ -254,6 +265,25 @@ describe('Break something in secret', () => {
     expect(run.store.get().scenario.actions).toMatchObject([{ at: 80, kind: 'freeze', node: 0 }])
     expect(run.viewState.get().hideTruth).toBe(true)
     expect(run.player.store.get().cursorTick).toBeLessThanOrEqual(81)
+  })
+
+  test('also takes its place after a reload, unless a fault has been added since', async () => {
+    const tab = new Map()
+    vi.stubGlobal('sessionStorage', { getItem: (key) => tab.get(key), setItem: tab.set.bind(tab) })
+    onTestFinished(vi.unstubAllGlobals)
+    const reload = (run) => viewedAt(200, structuredClone(run.store.get().scenario.actions))
+    const first = await viewedAt(80)
+    await breakInSecret(first, 2, draws(0, 0))
+    const second = await reload(first)
+    await breakInSecret(second, 2, draws(0.5, 0.5))
+    expect(second.store.get().scenario.actions).toMatchObject([{ at: 80, kind: 'freeze', node: 3 }])
+    await breakInSecret(second, 2, draws(0, 0))
+    expect(second.store.get().scenario.actions).toMatchObject([{ at: 80, kind: 'kill', node: 0 }])
+
+    await second.inject({ kind: 'loss', percent: 5 })
+    const third = await reload(second)
+    await breakInSecret(third, 2, draws(0, 0))
+    expect(third.store.get().scenario.actions.map(({ kind }) => kind)).toEqual(['kill', 'loss', 'kill'])
   })
 
   test('keeps other faults, and spares their members', async () => {
