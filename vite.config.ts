@@ -26,6 +26,8 @@ const CHUNKS = [
   // A deflated link waits for this before the page starts. `short-link.ts` makes it import the entry. Otherwise Rolldown
   // would move the helpers that both use into a chunk of their own, and the first screen would wait for that too.
   { name: 'deflate', test: /src\/session\/share\/(deflate|short-link)\.ts/ },
+  // A link to View as or to a large cluster draws nothing without these, so it must not wait for the next chunk.
+  { name: 'adapters', test: /src\/(model\/other-adapters\.ts|app\/playground\/view-as\/)/ },
   { name: 'playground', test: isPlayground },
   { name: 'lessons', test: /src\/app\/lessons\/(?!exercises|challenge-)/ },
   // Lessons, challenges and exercises come with their texts in every language, so they load only when one is opened.

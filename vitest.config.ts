@@ -19,7 +19,7 @@ const unit = {
   exclude: NOT_UNIT.map((folder) => `${folder}**`),
   // Generous, because a busy machine is not a bug.
   testTimeout: TIMEOUT_MS,
-  setupFiles: ['test/support/seed.ts', 'test/support/no-web-storage.ts'],
+  setupFiles: ['test/support/seed.ts', 'test/support/no-web-storage.ts', 'test/support/adapters.ts'],
   // The tests leave no global state behind, so the files of one thread can share their imports.
   pool: 'threads',
   isolate: false,

@@ -7,6 +7,7 @@ import '../ui/base.css'
 import '../ui/controls/button.css'
 import '../ui/controls/field.css'
 import { createRoot } from 'react-dom/client'
+import { loadAdapters } from '../model/read.ts'
 import { OPENING } from '../session/opening.ts'
 import { withHandover } from '../session/rerun/handover.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
@@ -100,6 +101,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   void (isCached ? loadTypeface() : firstScreen.then(loadTypeface))
   await firstScreen
   // Prefetch the lazy chunks so that nobody waits for them on first use.
+  await loadAdapters().catch(() => undefined)
   await prefetchLazyComponents()
   // On a first visit this comes last, because the service worker downloads every file.
   if (!isCached) await registerServiceWorker(trusted)

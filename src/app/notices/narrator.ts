@@ -53,15 +53,18 @@ export function createNarrator(run: Run): (shown: Shown) => string {
     const sentences: string[] = []
     if (motion !== last.motion)
       sentences.push(typeof motion === 'number' ? describePosition(run, t) : t.transport.playing[motion])
-    const observed = observerOf(run) === null ? null : readCluster(run, t)
-    if (observed) sentences.push(tellAsObserver(observed, hasStepped))
-    else if (!isNewPrompt || !prompt.isNarration) {
+    const isViewedAs = observerOf(run) !== null
+    if (isViewedAs) {
+      const observed = readCluster(run, t)
+      if (observed) sentences.push(tellAsObserver(observed, hasStepped))
+    } else if (!isNewPrompt || !prompt.isNarration) {
       const events = hasStepped ? passed.filter((event) => !isInCaption(run, event)) : passed
       sentences.push(describeEvents(feed, events, t))
       if (hasStepped) sentences.push(readCluster(run, t)?.caption().text ?? '', explain(t))
     }
     const { report } = run.player.store.get()
-    if (!observed && !hasStepped && report !== lastReport) sentences.push(describeFailedSearch(run, t) ?? '')
+    if (!isViewedAs && !hasStepped && report !== lastReport)
+      sentences.push(describeFailedSearch(run, t) ?? '')
     lastReport = report
     if (isNewPrompt || isRepeated) sentences.push(prompt.text)
     if (isNewPrompt || isRepeated || prompt.action !== last.prompt.action) sentences.push(prompt.action)

@@ -13,8 +13,8 @@ import { PLAYLIST } from '../route.ts'
 import { RepeatOffer } from './controls/repeat-offer.tsx'
 import { TradeOffFigures } from './controls/trade-off-figures.tsx'
 import { PlaylistEditor, RunPanel } from './run-panel.tsx'
-import { ViewAsPanel } from './view-as/view-as-panel.tsx'
 
+const ViewAsPanel = lazy(async () => (await import('./view-as/view-as-panel.tsx')).ViewAsPanel)
 const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)
 const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
 

@@ -7,7 +7,7 @@ import { KEYS, MAX_VALUE } from '../../sim/core/members/node-table.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { Select } from '../../ui/controls/select.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { NumberField } from '../fields/number-field.tsx'
+import { NumberField } from '../fields/lazy-number-field.ts'
 
 export function TablePanel({ run, node }: NodeProps) {
   const t = useMessages()

@@ -7,7 +7,7 @@ import { useCluster } from '../../model/read.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run, RunHandle } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { NumberField } from '../fields/number-field.tsx'
+import { NumberField } from '../fields/lazy-number-field.ts'
 import { FigureList } from './figure-list.tsx'
 
 export function SampleSummary({ run }: { readonly run: Run }) {

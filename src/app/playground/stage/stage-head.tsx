@@ -1,7 +1,7 @@
 /** The tabs and tools that float over the top of the stage. */
 
 import { isEmbedded } from '../../../session/page-parts.ts'
-import { ViewAsBar } from '../view-as/view-as-bar.tsx'
+import { lazy } from '../../../views/lazy.tsx'
 import './stage-head.css'
 import { useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
@@ -33,6 +33,8 @@ import { usePage } from '../../page.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
+
+const ViewAsBar = lazy(async () => (await import('../view-as/view-as-bar.tsx')).ViewAsBar)
 
 /** Tells the views how much of the stage's top is covered. */
 function publishInset(head: HTMLDivElement): () => void {

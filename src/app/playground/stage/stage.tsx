@@ -2,6 +2,7 @@
 import './stage.css'
 import { useContext, useMemo, useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
+import { useHasAdapter } from '../../../model/read.ts'
 import { isStorm } from '../../../model/storm.ts'
 import { useLiveValue, useRun, useViewState } from '../../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
@@ -65,6 +66,8 @@ export function Stage({ run }: SessionProps) {
   const two = useMedia(MIN_WIDTH_XL) && beside !== null
   // A chart that fills the stage has a sentence of its own.
   const isChart = useViewState(run, ({ chart }) => view === 'spread' && chart !== null)
+  // Otherwise the graph would keep its last picture, which shows what View as is to hide.
+  if (!useHasAdapter(run)) return null
   const shown = two ? [view, beside] : [view]
   return (
     // Each run of a comparison has a caption of its own.
