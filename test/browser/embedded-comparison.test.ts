@@ -15,7 +15,7 @@ for (const query of ['?embed=1', '?embed=1&hide=panel'])
     page,
   }) => {
     await openPage(page, `/${query}${writeLink('run', JSON.stringify(RACE))}`)
-    const answer = page.locator('.comparison-answer')
+    const answer = page.locator('.comparison-answer').filter({ visible: true })
     await expect(answer).toContainText('n3 has crashed')
     for (const [width, height] of [
       [800, 496],

@@ -52,7 +52,7 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
     shrink: '缩小',
     codeTooLong: '链接过长，无法生成二维码。',
     file: '文件',
-    fileHelp: '文件包含所有分支，但不含运行其他脚本的分支。将文件拖放到页面即可打开。',
+    fileHelp: '文件包含所有分支，但不含运行其他代码的分支。将文件拖放到页面即可打开。',
     save: '保存',
     open: '打开…',
     export: '导出到其他工具',

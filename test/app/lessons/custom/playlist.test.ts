@@ -62,7 +62,7 @@ describe('a moment', () => {
     expect(Number.isInteger(cursorTick)).toBe(false)
     expect(warnings).toEqual([])
     expect(stop).toMatchObject({ asked: cursorTick, view: 'matrix' })
-    expect(stop.display).toEqual({ speed: 1, selected: 4 })
+    expect(stop.display).toEqual({ speed: 1, stepping: 'topic', selected: 4 })
     await run.load(scenario)
     await showMoment(run, stop)
     expect(run.player.store.get().cursorTick).toBe(cursorTick)
