@@ -209,7 +209,7 @@ function readQuestion(
     ...readView(fields.view, views),
     ...(isGiven(fields.display) && { display: readDisplay(fields.display, nodes, registry, rules) }),
     ...((isGiven(fields.question) || isGiven(form)) && { question: readFilledText(fields.question) }),
-    ...(isGiven(form) && { form: readForm(form, nodes) }),
+    ...(isGiven(form) && { form: readForm(form, nodes, rules) }),
     ...Object.fromEntries(texts.map((key) => [key, readText(fields[key])])),
   }
   const former = rules === undefined ? readFormerScenario(fields.scenario, registry) : null
@@ -270,17 +270,17 @@ function readView(field: Field, views: readonly string[] | undefined): { view?: 
   return {}
 }
 
-function readForm(field: Field, nodes: number): AnswerFormJson {
+function readForm(field: Field, nodes: number, rules: number | undefined): AnswerFormJson {
   const kind = readChoice(fieldNamed(field, 'kind'), Object.keys(FORM_KEYS) as (keyof typeof FORM_KEYS)[])
   const fields = fieldsOf(field, FORM_KEYS[kind], OPEN)
   switch (kind) {
     case 'nodes':
       return { kind, right: readNode(fields.right, nodes) }
     case 'number': {
-      const minimum = readAnswerNumber(fields.minimum, 0, MAX_NUMBER)
+      const minimum = readAnswerNumber(fields.minimum, 0, MAX_NUMBER, rules)
       const lowest = roundTo(minimum + smallestStep(MAX_DECIMALS), MAX_DECIMALS)
-      const maximum = readAnswerNumber(fields.maximum, lowest, MAX_NUMBER)
-      return { kind, minimum, maximum, right: readAnswerNumber(fields.right, minimum, maximum) }
+      const maximum = readAnswerNumber(fields.maximum, lowest, MAX_NUMBER, rules)
+      return { kind, minimum, maximum, right: readAnswerNumber(fields.right, minimum, maximum, rules) }
     }
     case 'choice': {
       const answers = readTexts(fields.answers)
@@ -296,11 +296,15 @@ function readForm(field: Field, nodes: number): AnswerFormJson {
   }
 }
 
-/** A whole number comes first, so that a stored "1,500" keeps its meaning. */
-function readAnswerNumber(field: Field, minimum: number, maximum: number): number {
+/** The last edition in which an answer had to be a whole number. */
+const WHOLE_ANSWERS_EDITION = 8
+
+/** In those editions, "1,500" and "1.500" both meant 1500, and they still do. */
+function readAnswerNumber(field: Field, minimum: number, maximum: number, rules = IMPLIED_EDITION): number {
+  const prefersWhole = rules <= WHOLE_ANSWERS_EDITION
   const spec = { name: field.name, minimum, maximum, decimals: MAX_DECIMALS }
   return (
-    readQuietly(field, (quiet) => readWhole(quiet, { minimum, maximum })) ??
+    (prefersWhole ? readQuietly(field, (quiet) => readWhole(quiet, { minimum, maximum })) : null) ??
     check(field, readNumber(spec, cleanNumber(required(field), spec)))
   )
 }

@@ -355,7 +355,11 @@ const LOGGED_MEMBER = {
 }
 const LOGGED_EVENT = object<typeof LOGGED_EVENT_KEYS>(
   {
-    time: { type: 'string', pattern: TIME.source, description: 'ISO 8601. A time without a zone is in UTC.' },
+    time: {
+      type: 'string',
+      pattern: TIME.source,
+      description: 'ISO 8601. If no time has a zone, they are as logged.',
+    },
     kind: { enum: LOGGED_KINDS, description: "The observer's new belief, or what else the line reports." },
     observer: LOGGED_MEMBER,
     subject: { anyOf: [LOGGED_MEMBER, { type: 'null' }] },

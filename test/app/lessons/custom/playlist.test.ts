@@ -110,7 +110,7 @@ describe('a stop', () => {
     [{ minimum: 0, maximum: 5, right: 1.5 }, 1.5, 0.001],
     [{ minimum: 0, maximum: 10, right: '0,125' }, 0.125, 0.001],
     [{ minimum: 0.25, maximum: 0.75, right: 0.5 }, 0.5, 0.001],
-    [{ minimum: 0, maximum: 5000, right: '1,500' }, 1500, 1],
+    [{ minimum: 0, maximum: 5000, right: '1 500' }, 1500, 1],
   ])('with the number form %j has the answer %d, in steps of %d', (numbers, right, step) => {
     const { lesson, written } = read({ ...still, question: 'q', form: { kind: 'number', ...numbers } })
     expect(written.questions[0].form).toMatchObject({ right })
