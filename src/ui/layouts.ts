@@ -46,6 +46,9 @@ export const PHONE_UPRIGHT = `(${MAX_WIDTH_MD} and (not ${PHONE_SIDEWAYS}))`
 /** Upright or sideways. The header has room for the main controls only. */
 export const PHONE = `(${MAX_WIDTH_MD} or ${PHONE_SIDEWAYS})`
 
+/** A laptop's side panel, which has less room than the parts about a failure would take. */
+export const SHORT_PANEL = `(${MAX_HEIGHT_XL} and (not ${PHONE}))`
+
 /** The timeline is a bare slider, without its axis and its lanes. */
 export const PHONE_SMALL = `((${MAX_WIDTH_MD} and ${MAX_HEIGHT_MD}) or (${MAX_WIDTH_XS} and ${MAX_HEIGHT_XL}))`
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { readAges } from '../../src/model/simulated/ages.ts'
+import { describeCell } from '../../src/model/simulated/beliefs.ts'
 import { withTimeoutRounds } from '../../src/session/samples/scale-up.ts'
 import { isFailed } from '../../src/sim/core/members/belief.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
@@ -144,4 +145,26 @@ test('a frame’s chart is computed once, until its past changes', async () => {
   await run.act(KILL)
   await drawAt(run, 100)
   expect(read().outages).toMatchObject([{ tick: KILL.at }])
+})
+
+const AHEAD = { at: 20, kind: 'offset', node: 3, aheadMs: 6000 }
+
+test('a timestamp from the future is plotted below zero, and its clock is named', async () => {
+  const { lines, emphasised, bottom, wrongClocks } = await agesAt(100, { actions: [AHEAD, KILL] })
+  // The last timestamp, from 1.25 s, reads 7.25 s.
+  expect(lines.get(emphasised).at(-1)).toEqual([100, 2500 - 7250])
+  expect([bottom, wrongClocks]).toEqual([-6000, [{ node: 3, tick: 20 }]])
+})
+
+test('a clock that is set changes no age of a heartbeat', async () => {
+  const { bottom, wrongClocks } = await agesAt(100, { protocol: 'heartbeats', actions: [AHEAD, KILL] })
+  expect([bottom, wrongClocks]).toEqual([0, []])
+})
+
+test('a cell says that its timestamp is in the future, and whose clock is wrong', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5, actions: [AHEAD, KILL] }))
+  await drawAt(run, 100)
+  expect(describeCell(run, { observer: 0, subject: 3 }, en).replaceAll('\u00a0', ' ')).toContain(
+    '4.75 s in the future; n3’s clock is 6 s ahead',
+  )
 })

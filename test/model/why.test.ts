@@ -3,133 +3,27 @@ import { range } from 'd3'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
-import { zh } from '../../src/locales/zh.ts'
 import { readMemberLists } from '../../src/model/lists/rows.ts'
 import { readAges } from '../../src/model/simulated/ages.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { chooseObserver, explainedObserverOf, observersOf } from '../../src/model/why/observer.ts'
 import { causesOf } from '../../src/model/why/path.ts'
-import { numberedHops, readWhy } from '../../src/model/why/sentences.ts'
+import { readWhy } from '../../src/model/why/sentences.ts'
 import { topicOf } from '../../src/session/topic/topic.ts'
-import { isFailed, isSuspectedOrFailed, LIVE, STALE, SUSPECT } from '../../src/sim/core/members/belief.ts'
+import { isFailed, LIVE, STALE } from '../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createFrameReader } from '../../src/sim/trace/derived.ts'
-import { isRunning } from '../../src/sim/trace/frame.ts'
-import { actsOf } from '../../src/sim/trace/queries/acts.ts'
-import { messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
 import { expectGolden } from '../golden/golden-file.ts'
-import { share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
+import { pressStep } from '../support/steps.ts'
+import { checkCauses } from '../support/why-causes.ts'
+import { checkCountdown } from '../support/why-times.ts'
 
 const frameAt = createFrameReader()
-
-/** Finds every hop and every cause of a belief in the trace, in order. Returns the kinds of the causes. */
-function checkCauses(run, observer, member) {
-  const { trace, frame } = run
-  const acts = range(trace.rounds)
-    .flatMap((round) => actsOf(trace, round))
-    .filter(({ after }) => after <= frame.tick)
-  const flights = messagesSentBetween(trace, 0, trace.rounds - 1)
-  const entryAt = (position, node) => {
-    const { stamps, beliefs, nodes } = frameAt(trace, position)
-    return { stamp: stamps[node * nodes + member], belief: beliefs[node * nodes + member] }
-  }
-  const actOf = ({ from, to, seq, isLost }) =>
-    acts.find(
-      (act) => act.from === from && act.seq === seq && act.node === to && (!isLost || act.kind === 'drop'),
-    )
-  const flightOf = ({ from, seq }) => flights.find((flight) => flight.from === from && flight.seq === seq)
-
-  const causes = causesOf(run, observer, member)
-  const ticks = causes.map(({ tick }) => tick)
-  expect(ticks).toEqual(ticks.toSorted((a, b) => a - b))
-  expect(ticks.filter((tick) => tick >= frame.tick)).toEqual([])
-
-  const hops = causes.flatMap((cause) => cause.hops)
-  const isProbe = ({ content }) => content === 'probe' || content === 'helper'
-  for (const hop of hops) {
-    // A ping to a paused node waits unread.
-    if (isProbe(hop) && !hop.isLost) expect(flightOf(hop)?.to).toBe(hop.to)
-    else expect(actOf(hop)?.kind).toBe(hop.isLost ? 'drop' : 'deliver')
-  }
-  const relayed = hops.filter((hop) => !isProbe(hop) && !hop.isLost)
-  const received = relayed.map((hop) => entryAt(actOf(hop).after, hop.to))
-  relayed.forEach((hop, index) => {
-    const next = relayed[index + 1]
-    expect(next?.from ?? observer, 'the hops are one chain').toBe(hop.to)
-    if (next) expect(actOf(hop).after).toBeLessThan(actOf(next).after)
-    expect(received[index], 'it changed the entry').not.toEqual(entryAt(actOf(hop).before, hop.to))
-    const { stamp, belief } = received[index]
-    const carriesIt = {
-      stamp: stamp === received[0].stamp,
-      alive: belief === LIVE,
-      suspect: belief === SUSPECT && stamp === received[0].stamp,
-      failed: isFailed(belief),
-      gone: isFailed(belief),
-    }
-    expect([hop.content, carriesIt[hop.content]]).toEqual([relayed[0].content, true])
-  })
-
-  for (const cause of causes) {
-    const { kind, tick, node } = cause
-    const own = acts.filter((act) => act.tick === tick && act.node === node)
-    const decides = (actKind) =>
-      own.some(
-        (act) =>
-          (actKind ?? act.kind) === act.kind &&
-          act.changes.some((change) => change.member === member && change.to === cause.belief),
-      )
-    const isRunningAt = (position) => isRunning(frameAt(trace, position), node)
-    const isInTrace = {
-      wrote: () => own.some((act) => entryAt(act.after, member).stamp === received[0].stamp),
-      refuted: () => own.some((act) => entryAt(act.after, member).stamp > entryAt(act.before, member).stamp),
-      'said-goodbye': () =>
-        own.some((act) => act.kind === 'down') && flightOf(cause.hops[0]).sentTick === tick,
-      stopped: () => !isRunningAt(tick + 1) && (tick === 0 || isRunningAt(tick) || own.length > 0),
-      restarted: () => own.some((act) => act.kind === 'up'),
-      remembered() {
-        const stop = acts.findLast((act) => act.kind === 'down' && act.node === node && act.tick <= tick)
-        return own.some((act) => act.kind === 'up') && isSuspectedOrFailed(entryAt(stop.before, node).belief)
-      },
-      resumed: () => !isRunningAt(tick) && own.length > 0,
-      reached: () => actOf(relayed.at(-1)).tick === tick && node === observer,
-      lost: () => flightOf(cause.hops[0]).sentTick === tick && actOf(cause.hops[0]).tick <= ticks.at(-1),
-      pinged: () =>
-        flights.some(({ from, to, sentTick }) => from === node && to === member && sentTick === tick),
-      'probe-failed': () => decides('wake'),
-      'timed-out': () => decides('wake'),
-      unrefuted: () => decides('wake'),
-      counted: () => decides('deliver'),
-      'ran-script': () => decides(),
-    }
-    expect(isInTrace[kind](), `${kind} at tick ${tick}`).toBe(true)
-    if (kind === 'reached') {
-      const senders = relayed.map(({ from }) => from)
-      const named = [...(cause.from === null ? [] : [cause.from]), ...cause.through]
-      expect(named, 'it names the last senders').toEqual(senders.slice(senders.length - named.length))
-      expect(cause.through, 'the member is no relay').not.toContain(member)
-      expect(cause.through, 'nor is the observer').not.toContain(observer)
-    }
-  }
-
-  for (const t of [en, zh]) {
-    const { heading, sentences } = readWhy(run, readMemberLists(run, t), observer, member, t)
-    expect(sentences.length).toBeGreaterThan(0)
-    expect(sentences.length).toBeLessThanOrEqual(5)
-    expect(`${heading} ${sentences.map(({ text }) => text)}`).not.toMatch(/undefined|NaN|null/)
-    const numbers = sentences.flatMap(({ hop }) => hop?.number ?? [])
-    expect(numbers).toEqual(range(1, numbers.length + 1))
-    expect(numberedHops(causes).flatMap((some) => some.flatMap(({ number }) => number ?? []))).toEqual(
-      numbers,
-    )
-  }
-  if (isFailed(entryAt(frame.tick, observer).belief) && causes.length > 0)
-    expect(causes.at(-1).node, 'the last sentence is what decided').toBe(observer)
-  return causes.map(({ kind }) => kind)
-}
 
 const PROTOCOLS = LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name)
 
@@ -149,10 +43,73 @@ invariant(
   },
 )
 
+/** What a class asks for: wrong clocks, several failures at one tick, and restarts. */
+function drawFaults(rng, nodes, ticksPerRound, lastTick) {
+  const tick = () => rng(() => fc.nat(lastTick))
+  const someNodes = () => rng(() => fc.subarray(range(nodes), { maxLength: 3 }))
+  const clocks = someNodes().map((node) => ({
+    at: tick(),
+    node,
+    ...rng(() =>
+      fc.oneof(
+        fc.record({ kind: fc.constant('offset'), aheadMs: fc.integer({ min: -8000, max: 8000 }) }),
+        fc.record({ kind: fc.constant('drift'), ppt: fc.constantFrom(-1000, -500, -100, 100, 500, 2000) }),
+      ),
+    ),
+    forTicks: rng(() => fc.constantFrom(0, 0, 8 * ticksPerRound)),
+  }))
+  const at = tick()
+  const failures = someNodes().flatMap((node) => {
+    const kind = rng(() => fc.constantFrom('kill', 'kill', 'freeze', 'leave'))
+    const next = rng(() =>
+      fc.constantFrom(null, null, ...(kind === 'freeze' ? ['thaw', 'kill'] : ['restart'])),
+    )
+    const later = at + 1 + rng(() => fc.nat(20 * ticksPerRound))
+    return [{ at, kind, node }, ...(next ? [{ at: later, kind: next, node }] : [])]
+  })
+  return [...clocks, ...failures]
+}
+
+test(
+  'with wrong clocks, restarts and failures at one tick, every time and age is the trace’s',
+  async () => {
+    const property = fc.property(fc.gen(), async (rng) => {
+      // Only timestamps carry a clock's reading, so they are drawn most often.
+      const protocol = rng(() => fc.oneof(fc.constant('timestamps'), fc.constantFrom(...PROTOCOLS)))
+      const nodes = rng(() => fc.constantFrom(5, 12))
+      const params = { timestamps: PARAMS, redis: { nodeTimeoutMs: 1000 }, swim: SWIM.params }[protocol] ?? {}
+      const { ticksPerRound } = scenarioOf({ protocol, nodes, params }).params
+      const actions = drawFaults(rng, nodes, ticksPerRound, 24 * ticksPerRound)
+      const raw = { protocol, nodes, params, actions, seed: rng(() => fc.nat(1000)) }
+      const run = openLocalRun(scenarioOf(raw))
+      for (const { at, node } of actions) {
+        const tick = at + 1 + rng(() => fc.nat(30 * ticksPerRound))
+        await drawAt(run, tick)
+        const other = (node + 1) % nodes
+        const pairs = [node, other].flatMap((member) =>
+          observersOf(run, member)
+            .filter((observer, index) => index < 2 || observer === node)
+            .map((observer) => [observer, member]),
+        )
+        try {
+          for (const [observer, member] of pairs) checkCauses(run, observer, member)
+          if (pairs.length > 0) await checkCountdown(run, ...rng(() => fc.constantFrom(...pairs)))
+        } catch (cause) {
+          throw new Error(`At tick ${tick} of ${JSON.stringify(raw)}`, { cause })
+        }
+      }
+    })
+    await fc.assert(property, { numRuns: share(400), endOnFailure: true })
+  },
+  TIMEOUT_MS,
+)
+
 const PARAMS = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
 const kill = (at, node = 3) => ({ at, kind: 'kill', node })
 const restart = (at, node = 3) => ({ at, kind: 'restart', node })
 const loss = (percent) => ({ at: 0, kind: 'loss', percent })
+const offset = (at, node, aheadMs) => ({ at, kind: 'offset', node, aheadMs })
+const STRANDED = { nodes: 5, actions: [...[0, 1, 2, 3].map((node) => kill(80, node)), restart(200)] }
 const SWIM = { protocol: 'swim', params: { roundMs: 250 } }
 
 async function openAt(tick, raw) {
@@ -220,6 +177,33 @@ const SCENES = [
     3,
   ],
   ['a wrong clock', 200, { actions: [{ at: 80, kind: 'offset', node: 3, aheadMs: -6000 }] }, 7, 3],
+  ['a crash with a clock that is ahead', 140, { actions: [offset(40, 3, 6000), kill(80)] }, 7],
+  ['its detection', 400, { actions: [offset(40, 3, 6000), kill(80)] }, 7],
+  ['a crash with a clock that is behind', 140, { actions: [offset(20, 3, -500), kill(80)] }, 7],
+  ['an observer whose clock is ahead', 81, { actions: [offset(80, 7, 6000)] }, 7, 3],
+  ['two wrong clocks', 100, { actions: [offset(0, 7, -300), offset(0, 3, 500), kill(80)] }, 7],
+  [
+    'timestamps from too far in the future',
+    200,
+    { params: { ...PARAMS, maxFutureMs: 1000 }, actions: [offset(80, 3, 6000)] },
+    7,
+    3,
+  ],
+  ['a restart while all seed nodes are down', 400, STRANDED, 4, 3],
+  ['the restarted node itself', 400, STRANDED, 3, 4],
+  ['a restart of SWIM', 1200, { ...SWIM, actions: [kill(240), restart(800)] }, 7, 3],
+  [
+    'Redis without a majority',
+    200,
+    {
+      protocol: 'redis',
+      nodes: 5,
+      params: { nodeTimeoutMs: 2000 },
+      actions: [0, 1, 2].map((node) => kill(100, node)),
+    },
+    4,
+    2,
+  ],
   ['a ring', 200, { protocol: 'ring', params: {}, actions: [kill(80)] }, 7],
   ['a ring before its watcher knows', 90, { protocol: 'ring', params: {}, actions: [kill(80)] }, 7],
   ['a ring’s next watcher', 250, { protocol: 'ring', params: {}, actions: [kill(80), kill(80, 4)] }, 5, 3],
@@ -321,6 +305,37 @@ test('a suspicion becomes a verdict no later than its last sentence said', async
   expect(suspicions).toBeGreaterThan(5)
 })
 
+test('each hop of a path has the number of its sentence', async () => {
+  const run = await openAt(186, { seed: 31, actions: [kill(80, 2)] })
+  const path = readTracedCluster(run, en).pathTo(11)
+  expect(path.map(({ from, to, number }) => `${number}: n${from} → n${to}`)).toEqual([
+    '1: n2 → n5',
+    '2: n5 → n7',
+    '2: n7 → n11',
+  ])
+})
+
+test('the seed nodes are blamed only while they are all down', async () => {
+  const isBlamed = async (tick, raw) =>
+    /seed nodes/.test((await wordsOf(await openAt(tick, { ...STRANDED, ...raw }), 4, 3)).at(-1))
+  const oneSeedBack = { actions: [...STRANDED.actions, restart(399, 0)] }
+  expect(await isBlamed(400, {})).toBe(true)
+  expect(await isBlamed(400, { protocol: 'heartbeats', params: { tFailMs: 2000 } })).toBe(true)
+  expect(await isBlamed(400, oneSeedBack)).toBe(false)
+  expect(await isBlamed(199, {})).toBe(false)
+  expect(await isBlamed(201, { protocol: 'all-to-all', params: {} })).toBe(false)
+})
+
+test('a lost timestamp that a wrong clock would have rejected is not blamed', async () => {
+  const run = await openAt(121, { actions: [deafFrom(80), offset(120, 7, 6000)] })
+  expect(checkCauses(run, 7, 3)).toEqual(['wrote', 'reached', 'timed-out'])
+})
+
+test('a pause that a kill has ended is not called a resumption', async () => {
+  const run = await openAt(220, { actions: [{ at: 80, kind: 'freeze', node: 3 }, kill(200)] })
+  expect(await wordsOf(run, 7, 3)).toContain('- 2.00 s: n3 was paused, and was killed at 5.00 s.')
+})
+
 test('a message that could not have brought the heartbeat is not blamed', async () => {
   const cuts = [3, 5].map((from) => ({ at: 80, kind: 'one-way', from, to: 7 }))
   const run = await openAt(200, { protocol: 'all-to-all', params: {}, actions: cuts })
@@ -412,6 +427,36 @@ describe('the explained node', () => {
     chooseObserver(run, observer, 9)
     await drawAt(run, 200)
     expect([readTracedCluster(run, en).explained(), chartedOf(run)]).toEqual([observer, observer])
+  })
+
+  test.each([
+    ['that was chosen', (run) => chooseObserver(run, 2, 3)],
+    ['that the page has picked', () => {}],
+  ])('stays the one %s at the step in which all reach their verdict', async (_, choose) => {
+    const run = await openAt(171, { params: { ...PARAMS, tFailMs: 2500 }, actions: [kill(80)] })
+    choose(run)
+    const before = explainedObserverOf(run)
+    expect([before, beliefOf(run, before)]).toEqual([expect.toSatisfy((node) => node !== 11), LIVE])
+    await pressStep(run)
+    expect([before, 11].map((node) => beliefOf(run, node))).toEqual([STALE, STALE])
+    expect(explainedObserverOf(run)).toBe(before)
+  })
+
+  test('follows the steps of other nodes only until one is chosen', async () => {
+    const run = await openAt(240, { ...SWIM, actions: [kill(240)] })
+    async function explainedInSteps() {
+      const nodes = new Set()
+      for (const _ of range(6)) {
+        await pressStep(run)
+        nodes.add(explainedObserverOf(run))
+      }
+      return [...nodes]
+    }
+    await drawAt(run, 300)
+    expect((await explainedInSteps()).length).toBeGreaterThan(1)
+    await drawAt(run, 300)
+    chooseObserver(run, 2, 3)
+    expect(await explainedInSteps()).toEqual([2])
   })
 
   test('is none in a healthy cluster, in a partition, or for a member that the failure is not about', async () => {

@@ -21,6 +21,7 @@ export const enAges = {
     partition: (_member: number): string => 'partition',
     loss: (_member: number): string => 'loss',
   },
+  wrongClock: (node: number): string => `${nodeName(node)}’s clock is wrong`,
   verdicts: {
     'false-positive': (member: number): string => `wrongly presumes ${nodeName(member)} dead`,
     'out-of-date': (member: number): string => `presumes ${nodeName(member)} dead: out of date`,

@@ -52,6 +52,8 @@ export const enViews = {
       stamp === null ? `${nodeName(node)} itself` : `${nodeName(node)} itself, with ${stamp}`,
     by: (stamp: string, age: string, counts: Declaration['stamp']): string =>
       counts === 'timestamp' ? `${stamp}, ${age} old` : `${stamp}, learned ${age} ago`,
+    future: (stamp: string, lead: string): string => `${stamp}, ${lead} in the future`,
+    withClocks: (by: string, clocks: readonly string[]): string => [by, ...clocks].join('; '),
     truth: (node: number, truth: string): string => `actual state of ${nodeName(node)}: ${truth}`,
     sentence: (believes: string, by: string | null, truth: string): string =>
       `${believes}${by === null ? '' : ` (${by})`}; ${truth}`,

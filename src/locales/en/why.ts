@@ -5,13 +5,26 @@ import { nodeName as n } from '../node-name.ts'
 /** More names than this would not be read. */
 const MAX_NAMED_RELAYS = 3
 
-export const enWhy = ({ list, number }: Format) => {
+const STOPS = { kill: 'was killed', crash: 'crashed', pause: 'was paused', leave: 'left' }
+export type Stop = keyof typeof STOPS
+const RETURNS: Record<Stop, string> = {
+  kill: 'restarted',
+  crash: 'restarted',
+  pause: 'resumed',
+  leave: 'came back',
+}
+
+/** `aheadMs` is negative for a clock that is behind. */
+export interface WrongClock {
+  readonly node: number
+  readonly aheadMs: number
+}
+
+export const enWhy = ({ list, number, plural, exactSeconds }: Format) => {
   const decides = (node: number, member: number, isSuspicion: boolean): string =>
     isSuspicion ? `${n(node)} suspected ${n(member)}` : `${n(node)} presumed ${n(member)} dead`
-  const stopped = (verb: string) => (member: number, age: string | null) =>
-    `${n(member)} ${verb}.${age === null ? '' : ` The timestamp was already ${age} old.`}`
-  const stoppedUntil = (verb: string, back: string) => (member: number, time: string) =>
-    `${n(member)} ${verb}, and ${back} at ${time}.`
+  const error = (aheadMs: number): string =>
+    `${exactSeconds(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead' : 'behind'}`
   const after = (time: string | null): string => (time === null ? '' : ` in ${time}`)
   const relays = (through: readonly number[]): string =>
     through.length > MAX_NAMED_RELAYS ? `${number(through.length)} nodes` : list(through.map(n))
@@ -27,29 +40,46 @@ export const enWhy = ({ list, number }: Format) => {
       gone: (node: number, member: number) => `Why ${n(node)} no longer lists ${n(member)} as alive`,
       unknown: (node: number, member: number) => `Why ${n(node)} does not list ${n(member)}`,
     },
-    wrote: (member: number, stamp: string, to: number) =>
-      `${n(member)} wrote a ${stamp} (“I\u00a0am\u00a0alive”) and sent it to ${n(to)}.`,
-    refuted: (member: number, to: number) =>
-      `${n(member)} raised its incarnation number, and told ${n(to)} “I\u00a0am\u00a0alive”.`,
-    saidGoodbye: (member: number, to: number) => `${n(member)} left, and said goodbye to ${n(to)}.`,
+    /** When a message left, if that is not the time of its sentence. */
+    sending: { at: (time: string) => ` at ${time}`, afterwards: ' afterwards' },
+    wrote: (member: number, stamp: string, to: number, when: string) =>
+      `${n(member)} wrote a ${stamp} (“I\u00a0am\u00a0alive”)${when && ','} and sent it to ${n(to)}${when}.`,
+    refuted: (member: number, to: number, when: string) =>
+      `${n(member)} raised its incarnation number, and told ${n(to)} “I\u00a0am\u00a0alive”${when}.`,
+    saidGoodbye: (member: number, to: number, when: string) =>
+      `${n(member)} left, and said goodbye to ${n(to)}${when}.`,
+    suspected: (node: number, member: number, informant: number | null) =>
+      informant === null
+        ? `${n(node)}’s probe failed, so it suspected ${n(member)}.`
+        : `A message from ${n(informant)} made ${n(node)} suspect ${n(member)}.`,
+    /** The two ages are clauses, which `end` completes. */
+    age: (age: string) => `The timestamp was already ${age} old`,
+    skewedAge(
+      clocks: readonly WrongClock[],
+      subtraction: string,
+      isFuture: boolean,
+      tense: 'past' | 'present',
+    ): string {
+      const errors = list(clocks.map(({ node, aheadMs }) => `${n(node)}’s clock ${error(aheadMs)}`))
+      return `With ${errors}, the timestamp ${tense === 'past' ? 'was' : 'is'} ${subtraction} ${isFuture ? 'in the future' : 'old'}`
+    },
+    wrongClock: ({ node, aheadMs }: WrongClock) => `${n(node)}’s clock is ${error(aheadMs)}`,
+    heldBack: ({ node, aheadMs }: WrongClock) =>
+      `${n(node)}’s clock was ${error(aheadMs)}, which held its timestamp back.`,
+    rejected: ({ node, aheadMs }: WrongClock, observer: number) =>
+      `${n(node)}’s clock was ${error(aheadMs)}, too far for ${n(observer)} to accept its new timestamps.`,
+    onClock: (time: string, node: number, drift: 'fast' | 'slow') => `${time} on ${n(node)}’s ${drift} clock`,
     resumed: (node: number) => `${n(node)} resumed after a pause, and checked its timers first.`,
     restarted: (node: number) => `${n(node)} restarted.`,
     remembered: (node: number, isSuspicion: boolean) =>
       `${n(node)} restarted, and read the ${isSuspicion ? 'suspicion' : 'verdict'} from its saved list.`,
     lost: (from: number, to: number, stamp: string) =>
       `${n(from)} sent ${n(to)} a newer ${stamp}, but it was lost.`,
-    stopped: {
-      kill: stopped('was killed'),
-      crash: stopped('crashed'),
-      pause: stopped('was paused'),
-      leave: stopped('left'),
-    },
-    stoppedUntil: {
-      kill: stoppedUntil('was killed', 'restarted'),
-      crash: stoppedUntil('crashed', 'restarted'),
-      pause: stoppedUntil('was paused', 'resumed'),
-      leave: stoppedUntil('left', 'came back'),
-    },
+    stopped: (member: number, how: Stop) => `${n(member)} ${STOPS[how]}.`,
+    stoppedUntil: (member: number, how: Stop, time: string) =>
+      `${n(member)} ${STOPS[how]}, and ${RETURNS[how]} at ${time}.`,
+    pausedUntil: (member: number, how: Stop, time: string) =>
+      `${n(member)} was paused, and ${STOPS[how]} at ${time}.`,
     stampOf: (member: number, stamp: string) => `${n(member)}’s ${stamp}`,
     updates: {
       alive: (member: number) => `The news that ${n(member)} is alive`,
@@ -85,14 +115,14 @@ export const enWhy = ({ list, number }: Format) => {
     reasons: {
       tooOld: (timeout: string) => `Nothing newer had come, and the timestamp was over ${timeout} old`,
       tooOldUnread: (timeout: string) => `The timestamp was over ${timeout} old`,
-      wrongClock: (node: number, timeout: string) =>
-        `${n(node)}’s clock is wrong. The timestamp looked over ${timeout} old`,
+      overTimeout: (age: string, timeout: string) => `${age}. That is over ${timeout}`,
+      miscounted: (node: number, drift: 'fast' | 'slow', timeout: string, trueWait: string) =>
+        `${n(node)}’s ${drift} clock counted over ${timeout} in the ${trueWait} after the last new heartbeat`,
       noHeartbeat: (timeout: string) => `Over ${timeout} passed after the last new heartbeat`,
       waited: (node: number, timeout: string) => `${n(node)} waited over ${timeout} for a heartbeat`,
-      onClock: (timeout: string, node: number) => `${timeout} on ${n(node)}’s clock`,
       noPong: (timeout: string) => `A ping went unanswered for over ${timeout}`,
       phi: (threshold: string) => `With no newer heartbeat, φ passed ${threshold}`,
-      unrefuted: 'No refutation (“I\u00a0am\u00a0alive”) came in time',
+      unrefuted: (member: number) => `No refutation (${n(member)}’s “I\u00a0am\u00a0alive”) came in time`,
       counted: 'A majority had reported the same suspicion',
     },
     ranScript: (node: number, member: number, isSuspicion: boolean) =>
@@ -102,9 +132,12 @@ export const enWhy = ({ list, number }: Format) => {
         `Unless a newer ${stamp} arrives, ${n(node)} will presume ${n(member)} dead${after(time)}.`,
       /** Another node's verdict may come sooner. */
       refutation: (node: number, member: number, time: string | null) =>
-        `Unless a refutation arrives, ${n(node)} will presume ${n(member)} dead${time === null ? '' : ` within ${time}`}.`,
+        `Unless a refutation (${n(member)}’s “I\u00a0am\u00a0alive”) arrives, ${n(node)} will presume ${n(member)} dead${time === null ? '' : ` within ${time}`}.`,
       majority: (node: number, member: number) =>
         `${n(node)} will presume ${n(member)} dead once a majority reports the same suspicion.`,
+      noMajority: (needed: number, voters: number) =>
+        `A verdict needs reports from ${number(needed)} nodes, but only ${number(voters)} ${plural(voters, 'is', 'are')} up to make one.`,
+      stranded: (node: number) => `${n(node)} knows only the seed nodes, and they are all down.`,
       pong: (node: number, member: number, time: string | null) =>
         time === null
           ? `${n(node)} will suspect ${n(member)} once a ping has gone unanswered for the whole timeout.`

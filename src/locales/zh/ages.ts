@@ -20,6 +20,7 @@ export const zhAges: typeof enAges = {
     partition: () => '网络分区',
     loss: () => '丢包',
   },
+  wrongClock: (node) => `${nodeName(node)} 的时钟不准`,
   verdicts: {
     'false-positive': (member) => `判定 ${nodeName(member)} 失效（误报）`,
     'out-of-date': (member) => `判定 ${nodeName(member)} 失效（判断已过时）`,

@@ -46,6 +46,8 @@ export const zhViews: typeof enViews = {
     ended: (node) => `${nodeName(node)} 的进程已结束，没有任何判断`,
     self: (node, stamp) => (stamp === null ? `${nodeName(node)} 自身` : `${nodeName(node)} 自身，${stamp}`),
     by: (stamp, age, counts) => (counts === 'timestamp' ? `${stamp}，${age}前` : `${stamp}，${age}前得知`),
+    future: (stamp, lead) => `${stamp}，超前 ${lead}`,
+    withClocks: (by, clocks) => [by, ...clocks].join('；'),
     truth: (node, truth) => `${nodeName(node)} 的实际状态：${truth}`,
     sentence: (believes, by, truth) => `${believes}${by === null ? '' : `（${by}）`}；${truth}`,
   },

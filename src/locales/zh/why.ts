@@ -1,18 +1,21 @@
 /** Why one node holds its belief about the focus member, in Chinese. */
-import type { enWhy } from '../en/why.ts'
+import type { enWhy, WrongClock } from '../en/why.ts'
 import type { Format } from '../format.ts'
 import { nodeName as n } from '../node-name.ts'
 
 /** More names than this would not be read. */
 const MAX_NAMED_RELAYS = 3
 
-export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
+const STOPS = { kill: '被终止', crash: '宕机', pause: '暂停', leave: '离开' }
+const RETURNS = { kill: '重启', crash: '重启', pause: '继续运行', leave: '重新加入' }
+
+export const zhWhy = ({ number, exactSeconds }: Format): ReturnType<typeof enWhy> => {
   const decides = (node: number, member: number, isSuspicion: boolean): string =>
     isSuspicion ? `${n(node)} 怀疑 ${n(member)}` : `${n(node)} 判定 ${n(member)} 失效`
-  const stopped = (verb: string) => (member: number, age: string | null) =>
-    `${n(member)} ${verb}。${age === null ? '' : `此时距写下时间戳已有 ${age}。`}`
-  const stoppedUntil = (verb: string, back: string) => (member: number, time: string) =>
-    `${n(member)} ${verb}，到 ${time}时${back}。`
+  const wrongClock = ({ node, aheadMs }: WrongClock): string =>
+    `${n(node)} 的时钟${aheadMs > 0 ? '快' : '慢'} ${exactSeconds(Math.abs(aheadMs))}`
+  const driftingClock = (node: number, drift: 'fast' | 'slow'): string =>
+    `${n(node)} 走得${drift === 'fast' ? '快' : '慢'}的时钟`
   const after = (time: string | null): string => (time === null ? '' : `在 ${time}后`)
   const relays = (through: readonly number[]): string =>
     through.length > MAX_NAMED_RELAYS ? `${number(through.length)} 个节点` : `${through.map(n).join('、')} `
@@ -28,26 +31,29 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       gone: (node, member) => `为什么 ${n(node)} 不再认为 ${n(member)} 存活`,
       unknown: (node, member) => `为什么 ${n(node)} 的列表里没有 ${n(member)}`,
     },
-    wrote: (member, stamp, to) => `${n(member)} 写下${stamp}（表示“我还活着”），发给 ${n(to)}。`,
-    refuted: (member, to) => `${n(member)} 提高 incarnation 编号，告诉 ${n(to)}“我还活着”。`,
-    saidGoodbye: (member, to) => `${n(member)} 离开，并向 ${n(to)} 告别。`,
+    sending: { at: (time) => `到 ${time}时`, afterwards: '随后' },
+    wrote: (member, stamp, to, when) => `${n(member)} 写下${stamp}（表示“我还活着”），${when}发给 ${n(to)}。`,
+    refuted: (member, to, when) => `${n(member)} 提高 incarnation 编号，${when}告诉 ${n(to)}“我还活着”。`,
+    saidGoodbye: (member, to, when) => `${n(member)} 离开，并${when}向 ${n(to)} 告别。`,
+    suspected: (node, member, informant) =>
+      informant === null
+        ? `${n(node)} 探测失败，于是怀疑 ${n(member)}。`
+        : `${n(informant)} 的消息使 ${n(node)} 怀疑 ${n(member)}。`,
+    age: (age) => `此时距写下时间戳已有 ${age}`,
+    skewedAge: (clocks, subtraction, isFuture) =>
+      `${clocks.map(wrongClock).join('，')}，因此时间戳${isFuture ? '超前' : '距今'} ${subtraction}`,
+    wrongClock,
+    heldBack: (clock) => `${wrongClock(clock)}，其时间戳因此落后。`,
+    rejected: (clock, observer) => `${wrongClock(clock)}，${n(observer)} 因此不接受它的新时间戳。`,
+    onClock: (time, node, drift) => `${time}（按 ${driftingClock(node, drift)}）`,
     resumed: (node) => `${n(node)} 结束暂停，先检查了计时器。`,
     restarted: (node) => `${n(node)} 重启。`,
     remembered: (node, isSuspicion) =>
       `${n(node)} 重启，从保存的列表中读出了这一${isSuspicion ? '怀疑' : '判定'}。`,
     lost: (from, to, stamp) => `${n(from)} 向 ${n(to)} 发出更新的${stamp}，但消息丢失。`,
-    stopped: {
-      kill: stopped('被终止'),
-      crash: stopped('宕机'),
-      pause: stopped('暂停'),
-      leave: stopped('离开'),
-    },
-    stoppedUntil: {
-      kill: stoppedUntil('被终止', '重启'),
-      crash: stoppedUntil('宕机', '重启'),
-      pause: stoppedUntil('暂停', '继续运行'),
-      leave: stoppedUntil('离开', '重新加入'),
-    },
+    stopped: (member, how) => `${n(member)} ${STOPS[how]}。`,
+    stoppedUntil: (member, how, time) => `${n(member)} ${STOPS[how]}，到 ${time}时${RETURNS[how]}。`,
+    pausedUntil: (member, how, time) => `${n(member)} 暂停，到 ${time}时${STOPS[how]}。`,
     stampOf: (member, stamp) => `${n(member)} 的${stamp}`,
     updates: {
       alive: (member) => `“${n(member)} 存活”的消息`,
@@ -81,13 +87,14 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
     reasons: {
       tooOld: (timeout) => `没有更新的时间戳到达，现有的距今已超过 ${timeout}`,
       tooOldUnread: (timeout) => `列表中的时间戳距今已超过 ${timeout}`,
-      wrongClock: (node, timeout) => `${n(node)} 的时钟不准，时间戳看上去距今已超过 ${timeout}`,
+      overTimeout: (age, timeout) => `${age}，超过了 ${timeout}`,
+      miscounted: (node, drift, timeout, trueWait) =>
+        `距上一次收到新心跳实际过了 ${trueWait}，按 ${driftingClock(node, drift)}已超过 ${timeout}`,
       noHeartbeat: (timeout) => `距上一次收到新心跳已超过 ${timeout}`,
       waited: (node, timeout) => `${n(node)} 等待心跳已超过 ${timeout}`,
-      onClock: (timeout, node) => `${timeout}（按 ${n(node)} 的时钟）`,
       noPong: (timeout) => `ping 超过 ${timeout}没有应答`,
       phi: (threshold) => `没有更新的心跳，φ 超过了 ${threshold}`,
-      unrefuted: '没有及时收到反驳（“我还活着”）',
+      unrefuted: (member) => `没有及时收到 ${n(member)} 的反驳（“我还活着”）`,
       counted: '多数节点都报告了同样的怀疑',
     },
     ranScript: (node, member, isSuspicion) => `按照代码，${decides(node, member, isSuspicion)}。`,
@@ -95,8 +102,11 @@ export const zhWhy = ({ number }: Format): ReturnType<typeof enWhy> => {
       newer: (stamp, node, member, time) =>
         `如果收不到更新的${stamp}，${n(node)} 将${after(time)}判定 ${n(member)} 失效。`,
       refutation: (node, member, time) =>
-        `如果收不到反驳，${n(node)} 将${time === null ? '' : `在 ${time}内`}判定 ${n(member)} 失效。`,
+        `如果收不到 ${n(member)} 的反驳（“我还活着”），${n(node)} 将${time === null ? '' : `在 ${time}内`}判定 ${n(member)} 失效。`,
       majority: (node, member) => `等多数节点都报告同样的怀疑，${n(node)} 就会判定 ${n(member)} 失效。`,
+      noMajority: (needed, voters) =>
+        `判定需要 ${number(needed)} 个节点报告，但能报告的只剩 ${number(voters)} 个。`,
+      stranded: (node) => `${n(node)} 只知道种子节点，而它们都已宕机。`,
       pong: (node, member, time) =>
         time === null
           ? `要等 ping 超时仍无应答，${n(node)} 才会怀疑 ${n(member)}。`

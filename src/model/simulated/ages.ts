@@ -31,6 +31,8 @@ export type AgePoint = readonly [tick: number, value: number | null]
 export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly member: number
   readonly top: number
+  /** Below zero if a timestamp is in the future. */
+  readonly bottom: number
   /** The highest value that the axis was fitted to. The endless climb after a crash does not count. */
   readonly peak: number
   readonly domain: readonly [fromTick: number, toTick: number]
@@ -47,6 +49,8 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly outages: readonly Outage[]
   /** The partitions in the plotted time, and the losses that begin in it. */
   readonly networkFaults: readonly NetworkFault[]
+  /** The member's and the emphasised observer's clocks that change the line, and from when in the plotted time. */
+  readonly wrongClocks: readonly { readonly node: number; readonly tick: number }[]
 }
 
 interface NetworkFault {
@@ -217,8 +221,12 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
   const others = observers.filter((observer) => observer !== emphasised)
   const stride = Math.ceil(others.length / (MAX_LINES - 1))
   const drawn = [...others.filter((_, index) => index % stride === 0), emphasised]
+  const startsOf = (observer: number): number[] =>
+    silences[observer]?.map((span) => measure.valueAt(observer, span, span.fromTick) ?? 0) ?? []
+  const lowest = Math.max(-ceiling, Math.min(0, ...drawn.flatMap(startsOf)))
+  const bottom = unit * Math.floor(lowest / unit)
   const lineOf = (observer: number): AgePoint[] =>
-    linePoints(measure, observer, silences[observer] ?? [], Math.max(top, limit))
+    linePoints(measure, observer, silences[observer] ?? [], Math.max(top, limit), bottom)
   const drawnVerdicts = verdicts.filter(({ observer }) => drawn.includes(observer))
 
   return {
@@ -226,6 +234,7 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
     limit,
     member,
     top,
+    bottom,
     peak,
     domain,
     nowTick: endTick,
@@ -235,6 +244,15 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
     marks: marksAmong(drawnVerdicts, emphasised, (domain[1] - fromTick) / MAX_MARKS),
     outages: outages.filter((outage) => (outage.endTick ?? endTick) > fromTick),
     networkFaults: networkFaultsBetween(schedule, fromTick, endTick),
+    wrongClocks: schedule.activeFaults.flatMap(({ fault, action, from, until }) => {
+      const tick = Math.max(from, fromTick)
+      if (fault.category !== 'clock' || Math.min(until, endTick) <= tick) return []
+      const node = fault.node(action)
+      // Only a timestamp carries its writer's clock. Other ages are durations, which a clock changes only by drifting.
+      const matters =
+        kind === 'timestamp' ? node === member || node === emphasised : node === emphasised && fault.drift
+      return matters ? { node, tick } : []
+    }),
   }
 }
 

@@ -7,8 +7,9 @@ import { ABSENT, beliefName, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
-import { describeStamp, stampAges } from '../presenters/stamps.ts'
+import { describeStamp, isTimestamp, stampAges } from '../presenters/stamps.ts'
 import { createVerdictCheck } from '../verdicts.ts'
+import { aheadMsOf } from '../why/clocks.ts'
 import { describeActualState, runTimeBase } from './actual-state.ts'
 
 /**
@@ -50,10 +51,16 @@ export function describeCell(run: Run, { observer, subject }: Pair, t: Messages)
     return cell.self(observer, stamp === ABSENT ? null : describeStamp(protocol, stamp, t))
   const belief = describeBelief(run, { observer, subject }, t)
   const ageMs = stampAges(run)(pair)
+  const wrongClocks = (isTimestamp(protocol) ? [subject, observer] : [])
+    .map((node) => ({ node, aheadMs: aheadMsOf(run, node, frame.tick) }))
+    .filter(({ aheadMs }) => aheadMs !== 0)
+  const age = t.format.seconds(Math.abs(ageMs))
+  const dated = (text: string): string =>
+    ageMs < 0 ? cell.future(text, age) : cell.by(text, age, protocol.stamp)
   const evidence =
     stamp === ABSENT
       ? null
-      : cell.by(describeStamp(protocol, stamp, t), t.format.seconds(ageMs), protocol.stamp)
+      : cell.withClocks(dated(describeStamp(protocol, stamp, t)), wrongClocks.map(t.why.wrongClock))
   return cell.sentence(
     belief,
     evidence,

@@ -9,7 +9,7 @@ import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { accusationOnset, entriesAt, findChange } from '../../sim/trace/queries/entry-history.ts'
-import { observerInStep } from '../simulated/current-step.ts'
+import { stepAtCursor } from '../simulated/current-step.ts'
 import { topicSidesOf } from '../traced/topic-sides.ts'
 import { causesOf, watches } from './path.ts'
 
@@ -61,17 +61,32 @@ function pickObserver(
   const { pair } = run.viewState.get()
   const stored = explained?.subject === member ? explained : null
   const isAtCursor = stored?.tick === run.frame.tick
+  const isObserver = (node: number | null | undefined): node is number => observers.includes(node ?? -1)
+  const chosen = stored && !stored.auto ? stored.observer : null
   const byPriority = [
-    isAtCursor && !stored.auto ? stored.observer : null,
-    observerInStep(run, member),
+    isAtCursor ? chosen : null,
     pair?.subject === member ? pair.observer : null,
-    isAtCursor || !stored?.auto ? stored?.observer : null,
+    isAtCursor ? stored.observer : chosen,
     kept,
-  ]
-  return byPriority.find((node) => observers.includes(node ?? -1)) ?? defaultObserver(run, member, observers)
+  ].filter(isObserver)
+  if (isObserver(chosen)) return byPriority[0]
+  // A step may change many nodes' beliefs at once. The node that is being explained then stays, if it is among them.
+  const inStep = observersInStep(run, member).filter(isObserver)
+  return (
+    byPriority.find((node) => inStep.includes(node)) ??
+    inStep.at(-1) ??
+    byPriority[0] ??
+    defaultObserver(run, member, observers)
+  )
 }
 
-/** Explains this node's belief, for as long as the member is the focus and no step is about another node. */
+/** Returns the nodes that change their belief about the member in the step at the cursor. */
+function observersInStep(run: Run, member: number): number[] {
+  const { happenings = [] } = stepAtCursor(run) ?? {}
+  return happenings.flatMap(({ node, changes }) => (changes.some((one) => one.member === member) ? node : []))
+}
+
+/** Explains this node's belief, for as long as the member is the focus. */
 export function chooseObserver({ viewState, frame }: Run, observer: number, member: number): void {
   viewState.set({ explained: { observer, subject: member, tick: frame.tick } })
 }

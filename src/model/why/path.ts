@@ -17,49 +17,9 @@ import { isFlooded, messagesSentBetween } from '../../sim/trace/queries/sent-mes
 import { originalSeq } from '../../sim/trace/reader.ts'
 import type { Hop } from '../cluster.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { hasMeaningfulAge } from '../presenters/stamps.ts'
+import { hasMeaningfulAge, isTimestamp } from '../presenters/stamps.ts'
 import { mayHaveSaidGoodbye } from '../presenters/summary.ts'
-
-/** What nodes pass on to each other. */
-type Update = Exclude<Hop['content'], 'probe' | 'helper' | 'any'>
-
-/** One event that led to a belief. `hops` are the messages that its sentence mentions. */
-export type Cause = { readonly tick: number; readonly node: number; readonly hops: readonly Hop[] } & (
-  | { readonly kind: 'wrote' | 'refuted' | 'said-goodbye' | 'resumed' | 'restarted' | 'lost' }
-  /** The member stopped. `sinceTick` is when it had written the timestamp on the path. */
-  | { readonly kind: 'stopped'; readonly outage: Outage; readonly sinceTick: number | null }
-  /**
-   * An update arrived. `from` is its source, if the sentence names one, and `through` are the nodes that relayed it.
-   */
-  | {
-      readonly kind: 'reached'
-      readonly content: Update
-      readonly from: number | null
-      readonly through: readonly number[]
-      /** Whether the node had passed the update on, and lost it since. `through` then lists only the way back. */
-      readonly hasReturned: boolean
-    }
-  | { readonly kind: 'pinged'; readonly lost: 'ping' | 'ack' | null }
-  | {
-      readonly kind: 'probe-failed'
-      readonly belief: number
-      readonly helpers: number
-      readonly wasPaused: boolean
-    }
-  /** The node restarted with the belief in its saved list. */
-  | { readonly kind: 'remembered'; readonly belief: number }
-  /** The node changed its belief by itself. */
-  | { readonly kind: 'unrefuted' | 'counted' | 'ran-script'; readonly belief: number }
-  | {
-      readonly kind: 'timed-out'
-      readonly belief: number
-      readonly wasPaused: boolean
-      /**
-       * Whether the timeout counted from a stamp, and not from when the node started or began to monitor the member.
-       */
-      readonly isSinceStamp: boolean
-    }
-)
+import type { Cause, Update } from './cause.ts'
 
 interface Source {
   readonly run: Run
@@ -103,14 +63,21 @@ function causesOfLiveBelief(source: Source, entry: EntryChange): Cause[] {
   const revival = findChange(entry, (_, previous) => previous.belief !== LIVE)
   const isRevival = revival?.message && isSuspectedOrFailed(revival.previous?.belief ?? LIVE)
   if (!revival || !isRevival || !isRunning(run.frame, member) || run.schedule.scenario.code) return []
-  const { hops, origin } = followBack(source, revival, 'alive', ({ belief, stamp }) => {
+  const { hops, origin, sentTick } = followBack(source, revival, 'alive', ({ belief, stamp }) => {
     return belief === LIVE && stamp === revival.stamp
   })
   const hasRefuted =
     origin?.node === member && origin.cause === 'deliver' && presenterFor(run.protocol).suspicionOf
   return hasRefuted
     ? [
-        { kind: 'refuted', tick: origin.tick, node: member, hops: hops.slice(0, 1) },
+        {
+          kind: 'refuted',
+          tick: origin.tick,
+          node: member,
+          stamp: origin.stamp,
+          sentTick,
+          hops: hops.slice(0, 1),
+        },
         arrivalCause(source, revival, hops, 1),
       ]
     : [arrivalCause(source, revival, hops, 0)]
@@ -121,10 +88,10 @@ function causesOfStamp(source: Source, entry: EntryChange): Cause[] {
   const { stamp } = entry
   const taken = findChange(entry, (_, previous) => previous.stamp !== stamp)
   if (!taken?.message || stamp === ABSENT) return []
-  const { hops, origin } = followBack(source, taken, 'stamp', (change) => change.stamp === stamp)
+  const { hops, origin, sentTick } = followBack(source, taken, 'stamp', (change) => change.stamp === stamp)
   if (origin?.node !== source.member) return [arrivalCause(source, taken, hops, 0)]
   return [
-    { kind: 'wrote', tick: origin.tick, node: origin.node, hops: hops.slice(0, 1) },
+    { kind: 'wrote', tick: origin.tick, node: origin.node, stamp, sentTick, hops: hops.slice(0, 1) },
     arrivalCause(source, taken, hops, 1),
   ]
 }
@@ -147,12 +114,19 @@ function causesOfAccusation(source: Source, entry: EntryChange): Cause[] {
   const hasLeft = isFailed(belief) && mayHaveSaidGoodbye({ run, frame: run.frame }, member)
   const failedContent = hasLeft ? 'gone' : 'failed'
   const content = belief === SUSPECT ? 'suspect' : failedContent
-  const { hops, origin } = followBack(source, onset, content, isSame)
+  const { hops, origin, sentTick } = followBack(source, onset, content, isSame)
   if (hasLeft && hops[0]?.from === member) {
     const leave = outagesAt(run.trace, run.frame.tick).findLast((outage) => outage.node === member)
     if (leave && leave.tick <= tick)
       return [
-        { kind: 'said-goodbye', tick: leave.tick, node: member, hops: hops.slice(0, 1) },
+        {
+          kind: 'said-goodbye',
+          tick: leave.tick,
+          node: member,
+          stamp: onset.stamp,
+          sentTick,
+          hops: hops.slice(0, 1),
+        },
         arrivalCause(source, onset, hops, 1),
       ]
   }
@@ -183,19 +157,32 @@ function causesOfDecision(source: Source, change: EntryChange, isObserver: boole
   if (change.cause !== 'wake' || !previous) return []
   if (presenterFor(run.protocol).suspicionOf) {
     if (previous.belief === SUSPECT && isFailed(belief))
-      return [...(isObserver ? causesOfAccusation(source, previous) : []), { ...decision, kind: 'unrefuted' }]
+      return [
+        ...(isObserver ? causesOfAccusation : causesOfSuspicion)(source, previous),
+        { ...decision, kind: 'unrefuted' },
+      ]
     return causesOfProbe(run, member, change)
   }
   const obstacle = pauseBefore(run, change) ?? restartBefore(run, change) ?? lossBefore(source, change)
   const wasPaused = obstacle?.kind === 'resumed'
-  const hasStamp = previous.stamp !== ABSENT && obstacle?.kind !== 'restarted'
+  const { stamp, heardTick } = previous
+  const hasStamp = stamp !== ABSENT && obstacle?.kind !== 'restarted'
   const isSinceStamp = hasStamp && (wasPaused || !isFromBeforeWatching(run, previous, tick))
   const showsStamp = isObserver && isSinceStamp && run.protocol.stamp !== 'incarnation'
   return [
     ...(showsStamp ? causesOfStamp(source, previous) : []),
     ...(obstacle ? [obstacle] : []),
-    { ...decision, kind: 'timed-out', wasPaused, isSinceStamp },
+    { ...decision, kind: 'timed-out', wasPaused, isSinceStamp, stamp, heardTick },
   ]
+}
+
+/** Says how a node came to suspect the member, without the messages that brought the suspicion. */
+function causesOfSuspicion({ run, member }: Source, entry: EntryChange): Cause[] {
+  const onset = findChange(entry, (_, { belief, stamp }) => belief !== SUSPECT || stamp !== entry.stamp)
+  if (!onset) return causesOfMemory(run, entry)
+  const { tick, node, message } = onset
+  if (!message && causesOfProbe(run, member, onset).length === 0) return []
+  return [{ kind: 'suspected', tick, node, informant: message?.from ?? null, hops: [] }]
 }
 
 /**
@@ -211,24 +198,30 @@ function isFromBeforeWatching({ protocol, schedule }: Run, entry: EntryChange, t
 
 /**
  * Traces an update back from the change that it caused, sender by sender. `origin` is the change that created the
- * update; undefined if the trace does not lead that far.
+ * update; undefined if the trace does not lead that far. `sentTick` is when the first hop left, if that is known.
  */
 function followBack(
   { run, member, entries }: Source,
   last: EntryChange,
   content: Update,
   holdsUpdate: (change: EntryChange) => boolean,
-): { readonly hops: readonly Hop[]; readonly origin: EntryChange | undefined } {
+): {
+  readonly hops: readonly Hop[]
+  readonly origin: EntryChange | undefined
+  readonly sentTick: number | null
+} {
   const hops: Hop[] = []
+  let sentTick: number | null = null
   let change: EntryChange | undefined = last
   while (change?.message && change.node !== member && (change === last || !isOwnCount(run, change))) {
     const { from, seq }: Pick<Hop, 'from' | 'seq'> = change.message
     const flight = flightOf(run, change)
     hops.unshift({ from, to: change.node, seq, kind: flight?.kind, content, isLost: false })
+    sentTick = flight?.sentTick ?? null
     change =
       flight || from === member ? changeAtSender(entries[from], change, flight, holdsUpdate) : undefined
   }
-  return { hops, origin: change }
+  return { hops, origin: change, sentTick }
 }
 
 /**
@@ -355,11 +348,15 @@ function lossBefore({ run, member, entries }: Source, timeout: EntryChange): Cau
     // With direct heartbeats, a gossiped counter does not count.
     return ['push', 'push-pull', 'reply'].includes(purpose) && params.carrier !== 'direct'
   }
+  // A timestamp that is too old by the node's clock would not have prevented the timeout.
+  const isFresh = (stamp: number): boolean =>
+    !isTimestamp(protocol) ||
+    schedule.clockOf(timeout.node).at(timeout.tick) - stamp <= Number(params.tFailMs)
   const wasNewer = ({ from, sentTick }: InFlightMessage): boolean => {
     let sent = entries[from]
     // The member writes its own stamp in the tick in which it sends it.
     while (sent?.previous && sent.tick >= sentTick + Number(from === member)) sent = sent.previous
-    return sent?.belief === LIVE && sent.stamp > held
+    return sent?.belief === LIVE && sent.stamp > held && isFresh(sent.stamp)
   }
   const flight = messagesSentBetween(trace, rounds[0] ?? last, last).findLast((one) => {
     const isLostInTime = one.loss !== null && one.loss.reason !== GONE && one.dueTick < timeout.tick
@@ -375,20 +372,16 @@ function lossBefore({ run, member, entries }: Source, timeout: EntryChange): Cau
  * the accusation is ignored.
  */
 function stopOf({ run, member }: Source, causes: readonly Cause[], isAccusing: boolean): Cause | undefined {
-  const { trace, frame, protocol } = run
+  const { trace, frame } = run
   const [first, last] = [causes[0], causes.at(-1)]
   if (first?.kind === 'said-goodbye') return undefined
-  const outage = outagesAt(trace, frame.tick).findLast(
-    ({ node, kind, tick }) =>
-      node === member && kind !== 'absence' && (!isAccusing || tick <= (last?.tick ?? 0)),
-  )
+  const outages = outagesAt(trace, frame.tick).filter(({ node }) => node === member)
+  const outage = outages.findLast(({ tick }) => !isAccusing || tick <= (last?.tick ?? 0))
   if (!outage) return undefined
   const explainsAccusation = isAccusing && (outage.endTick ?? 0) > (first?.tick ?? 0)
   if (outage.endTick !== null && !explainsAccusation) return undefined
-  const isWrittenBefore =
-    protocol.stamp === 'timestamp' && first?.kind === 'wrote' && first.tick < outage.tick
-  const sinceTick = isWrittenBefore ? first.tick : null
-  return { kind: 'stopped', tick: outage.tick, node: member, outage, sinceTick, hops: [] }
+  const next = outage.kind === 'pause' ? outages.find(({ tick }) => tick === outage.endTick) : undefined
+  return { kind: 'stopped', tick: outage.tick, node: member, outage, next, hops: [] }
 }
 
 /**

@@ -13,7 +13,9 @@ import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'
 import { fontScale, widthInEms } from '../../ui/draw/text-width.ts'
+import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
+import { SHORT_PANEL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { TimeoutHandle } from '../timeout/timeout-handle.tsx'
@@ -22,8 +24,8 @@ import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 
 /** The axes take 36 px of this. */
 const HEIGHT_PX = 188
-/** A presentation has larger type, and shares its column with a node's actions. */
-const PRESENTED_HEIGHT_PX = 132
+/** In a short window or a presentation's larger type, the sentences and the detection time must fit beside it. */
+const LOW_HEIGHT_PX = 132
 /** The handle's knob stands this far beside the plot, because the newest verdict's mark is at the end of its line. */
 const KNOB_OUTSET_PX = 20
 /** What the knob needs besides the chart's own margin. */
@@ -65,14 +67,16 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
   const [before = '', after = ''] = heading.split(new RegExp(`\\b${nodeName(emphasised)}\\b`))
   const { params } = run.schedule.scenario
   const isPresented = run.viewState.get().present
+  const isShort = useMedia(SHORT_PANEL)
   const limitName = kind === 'phi' ? t.threshold : t.timeout
   // A line that is taken beyond the held axis stretches it.
   const top = useEased(Math.max(ages.top, timeout.line / MAX_LINE_SHARE), timeout.isHeld)
   const fromTick = useEased(ages.domain[0], timeout.isHeld)
   const toTick = useEased(ages.domain[1], timeout.isHeld)
+  const height = top - ages.bottom
   // The line's label takes two rows: its value, and its name above that.
   const isClear = (value: number): boolean =>
-    value < timeout.line - 0.12 * top || value > timeout.line + 0.26 * top
+    value < timeout.line - 0.15 * height || value > timeout.line + 0.32 * height
   const describe = kind === 'phi' ? format.number : format.exactSeconds
   const series = VERDICT_STYLES.map(
     (style): Series => ({
@@ -84,7 +88,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
         .map(({ tick, observer, to }) => ({
           x: tick,
           // Just above the line, so that a low peak is not hidden by its own mark.
-          y: limit + 0.06 * top,
+          y: limit + 0.06 * height,
           label: t.verdict(t.verdicts[style.kind](member), observer, format.seconds(clockAt(tick, params))),
           onSelect: () => void run.player.revisit({ tick, node: member, observer, to }),
         })),
@@ -101,12 +105,12 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
       </h3>
       <Chart
         width={Math.max(0, width - KNOB_MARGIN_PX * fontScale())}
-        height={(isPresented ? PRESENTED_HEIGHT_PX : HEIGHT_PX) * fontScale()}
+        height={(isPresented || isShort ? LOW_HEIGHT_PX : HEIGHT_PX) * fontScale()}
         label={heading}
         x={{ domain: [fromTick, toTick], unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
         y={{
-          domain: [0, top],
-          ticks: [timeout.line, ...ticks(0, top, 3).filter(isClear)],
+          domain: [ages.bottom, top],
+          ticks: [timeout.line, ...ticks(ages.bottom, top, 3).filter(isClear)],
           format: (value) => describe(value === timeout.line ? timeout.value : value),
           // The margin does not change with the value.
           marginFor:
@@ -162,9 +166,14 @@ function AgeLines({
   const faults = sort([...ages.networkFaults, ...ages.outages], ({ tick }) => tick)
   const labels: { readonly text: string; readonly from: number; readonly to: number }[] = []
   // Where two would overlap, the member's own fault explains more than the network's, and a later one more than an earlier.
-  for (const { kind, tick } of [...ages.networkFaults, ...ages.outages].toReversed()) {
-    if (kind === 'absence') continue
-    const text = t.faults[kind](ages.member)
+  const named = [
+    ...ages.networkFaults.map(({ kind, tick }) => ({ tick, text: t.faults[kind](ages.member) })),
+    ...ages.wrongClocks.map(({ node, tick }) => ({ tick, text: t.wrongClock(node) })),
+    ...ages.outages.flatMap(({ kind, tick }) =>
+      kind === 'absence' ? [] : { tick, text: t.faults[kind](ages.member) },
+    ),
+  ]
+  for (const { text, tick } of named.toReversed()) {
     const width = widthInEms(text) * FONT_PX * fontScale()
     const from = Math.min(x(tick), right - width)
     const to = from + width + LABEL_GAP_PX
@@ -180,6 +189,10 @@ function AgeLines({
           className={kind === 'loss' ? 'onset' : 'outage'}
           d={`M${x(tick)},${top}${kind === 'loss' ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
         />
+      ))}
+      {ages.wrongClocks.map(({ tick }, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two clocks may go wrong together.
+        <path key={index} className="onset" d={`M${x(tick)},${top}V${bottom}`} />
       ))}
       {labels.map(({ text, from }) => (
         <text key={text} className="outage-label" x={from} y={top - 2}>

@@ -153,8 +153,8 @@ describe('at rest among twelve nodes', () => {
       expect([input.calls, input.messages]).toEqual([[], []])
       expect(hopArrows(input).map(({ hop }) => hop)).toEqual(input.path)
       expect([input.path[0].from, input.path.at(-1).to]).toEqual([5, ringedNode(input)])
-      expect(input.path.map(({ number }) => number)).toEqual([1, null, 2])
-      expect(numbersIn(picture)).toEqual(['1', '2'])
+      expect(input.path.map(({ number }) => number)).toEqual([1, 2, 2])
+      expect(numbersIn(picture)).toEqual(['1', '2', '2'])
       expect(wordsIn(picture)).not.toContain('n5’s timestamp, sent earlier')
     },
   )
@@ -209,7 +209,7 @@ describe('at rest among twelve nodes', () => {
       'helper 1>10 true',
     ])
     expect(new Set(path.slice(5).map(({ content }) => content))).toEqual(new Set(['suspect']))
-    expect(numbersIn(picture).sort()).toEqual(['1', '2', '3'])
+    expect(numbersIn(picture).sort()).toEqual(['1', '1', '2', '2', '2', '3'])
   })
 
   test('a partition shows messages of both sides ending at its wall', async () => {

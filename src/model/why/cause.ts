@@ -1,0 +1,68 @@
+/** The belief to explain, and the kinds of event that explain it. */
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import type { Outage } from '../../sim/trace/queries/outages.ts'
+import type { Hop } from '../cluster.ts'
+
+import type { Timestamp } from './clocks.ts'
+
+export interface Question {
+  readonly run: Run
+  readonly t: Messages
+  readonly observer: number
+  readonly member: number
+  /** The timestamp that the path follows, if it leads back to its writing. */
+  readonly written: (Timestamp & { readonly writtenTick: number }) | null
+}
+
+/** What nodes pass on to each other. */
+export type Update = Exclude<Hop['content'], 'probe' | 'helper' | 'any'>
+
+/** One event that led to a belief. `hops` are the messages that its sentence mentions. */
+export type Cause = { readonly tick: number; readonly node: number; readonly hops: readonly Hop[] } & (
+  | { readonly kind: 'resumed' | 'restarted' | 'lost' }
+  /** The member created an update. It may have sent it later; `sentTick` is null if the trace does not say when. */
+  | {
+      readonly kind: 'wrote' | 'refuted' | 'said-goodbye'
+      readonly stamp: number
+      readonly sentTick: number | null
+    }
+  /** The member stopped. If it went down during a pause, `next` is that outage. */
+  | { readonly kind: 'stopped'; readonly outage: Outage; readonly next: Outage | undefined }
+  /** The suspicion behind another node's verdict. `informant` is null if that node's own probe had failed. */
+  | { readonly kind: 'suspected'; readonly informant: number | null }
+  /**
+   * An update arrived. `from` is its source, if the sentence names one, and `through` are the nodes that relayed it.
+   */
+  | {
+      readonly kind: 'reached'
+      readonly content: Update
+      readonly from: number | null
+      readonly through: readonly number[]
+      /** Whether the node had passed the update on, and lost it since. `through` then lists only the way back. */
+      readonly hasReturned: boolean
+    }
+  | { readonly kind: 'pinged'; readonly lost: 'ping' | 'ack' | null }
+  | {
+      readonly kind: 'probe-failed'
+      readonly belief: number
+      readonly helpers: number
+      readonly wasPaused: boolean
+    }
+  /** The node restarted with the belief in its saved list. */
+  | { readonly kind: 'remembered'; readonly belief: number }
+  /** The node changed its belief by itself. */
+  | { readonly kind: 'unrefuted' | 'counted' | 'ran-script'; readonly belief: number }
+  | {
+      readonly kind: 'timed-out'
+      readonly belief: number
+      readonly wasPaused: boolean
+      /**
+       * Whether the timeout counted from a stamp, and not from when the node started or began to monitor the member.
+       */
+      readonly isSinceStamp: boolean
+      /** The stamp that the node held, and when it had taken it. */
+      readonly stamp: number
+      readonly heardTick: number
+    }
+)
