@@ -17,7 +17,7 @@ import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
-import { PHONE } from '../../ui/layouts.ts'
+import { PHONE, SHORT_PANEL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { FollowPanel } from '../../views/follow/follow-panel.tsx'
@@ -41,13 +41,16 @@ export function TopicSection({ run: handle, isExpanded }: Props) {
   const { kind, member } = topicOf(run)
   const { hasFigures, hasChart, isIdle } = useTopicParts(run)
   const box = useScrollToResult(followsChosenUpdate(run))
+  const { guide, timeout } = usePage()
+  const guideNeedsRoom = useStore(guide, ({ needsRoom }) => needsRoom)
+  // A failure's sentences come before the chart. It keeps its size when the user steps back past the kill.
+  const hasFailure = !isRunning(run.frame, member) || (kind === 'member' && stopsLater(run, member))
+  const isChartLow = useMedia(SHORT_PANEL) && hasFailure && !guideNeedsRoom
   const chart = hasChart ? (
-    <AgeChart run={run} node={member} />
+    <AgeChart run={run} node={member} isLow={isChartLow} />
   ) : (
     hasFigures && hasBeliefChart(run, t) && <RunBeliefChart run={run} node={member} />
   )
-  const { guide, timeout } = usePage()
-  const guideNeedsRoom = useStore(guide, ({ needsRoom }) => needsRoom)
   const isLow = useMedia(PHONE) && !isExpanded
   const isHeld = useStore(timeout, (state) => state.isHeld)
   const explained = useStore(run.viewState, () => explainedObserverOf(run))

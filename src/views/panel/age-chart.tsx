@@ -13,9 +13,7 @@ import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'
 import { fontScale, widthInEms } from '../../ui/draw/text-width.ts'
-import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
-import { SHORT_PANEL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { TimeoutHandle } from '../timeout/timeout-handle.tsx'
@@ -44,17 +42,27 @@ const VERDICT_STYLES = [
 /** Only for the key: `AgeLines` draws the lines. */
 const OTHERS_STYLE = { mark: 'line', color: 'body-edge', points: [] } as const
 
+interface Size {
+  /** Whether the chart must leave room for the rest of the panel. It is then lower, and has no key. */
+  readonly isLow: boolean
+}
+
 /** Shows nothing if the protocol or the recording has no age to plot. */
-export function AgeChart({ run, node }: NodeProps) {
+export function AgeChart({ run, node, isLow }: NodeProps & Size) {
   const source = { run, frame: run.frame, t: useMessages() }
   const measure = ageMeasureOf(source)
   const name = measure?.kind === 'phi' ? 'threshold' : 'tFailMs'
   const timeout = useTimeout(measure ? { name, value: measure.limit } : undefined)
   const ages = readAges(source, node, observerInStep(run, node), timeout.isHeld)
-  return ages && <AgeSection run={run} ages={ages} timeout={timeout} />
+  return ages && <AgeSection run={run} ages={ages} timeout={timeout} isLow={isLow} />
 }
 
-function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; readonly timeout: Timeout }) {
+interface SectionProps extends LiveProps, Size {
+  readonly ages: Ages
+  readonly timeout: Timeout
+}
+
+function AgeSection({ run, ages, timeout, isLow }: SectionProps) {
   const { ages: t, format } = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
   const { kind, member, limit, emphasised, lines } = ages
@@ -67,7 +75,6 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
   const [before = '', after = ''] = heading.split(new RegExp(`\\b${nodeName(emphasised)}\\b`))
   const { params } = run.schedule.scenario
   const isPresented = run.viewState.get().present
-  const isShort = useMedia(SHORT_PANEL)
   const limitName = kind === 'phi' ? t.threshold : t.timeout
   // A line that is taken beyond the held axis stretches it.
   const top = useEased(Math.max(ages.top, timeout.line / MAX_LINE_SHARE), timeout.isHeld)
@@ -95,7 +102,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
     }),
   ).filter(({ points }) => points.length > 0)
   return (
-    <section className="age-chart" ref={ref}>
+    <section className="age-chart" data-low={isLow || undefined} ref={ref}>
       <h3>
         <Names>{before}</Names>
         <bdi className="charted" translate="no">
@@ -105,7 +112,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
       </h3>
       <Chart
         width={Math.max(0, width - KNOB_MARGIN_PX * fontScale())}
-        height={(isPresented || isShort ? LOW_HEIGHT_PX : HEIGHT_PX) * fontScale()}
+        height={(isPresented || isLow ? LOW_HEIGHT_PX : HEIGHT_PX) * fontScale()}
         label={heading}
         x={{ domain: [fromTick, toTick], unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
         y={{
@@ -190,10 +197,12 @@ function AgeLines({
           d={`M${x(tick)},${top}${kind === 'loss' ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
         />
       ))}
-      {ages.wrongClocks.map(({ tick }, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: two clocks may go wrong together.
-        <path key={index} className="onset" d={`M${x(tick)},${top}V${bottom}`} />
-      ))}
+      {ages.wrongClocks
+        .filter(({ tick }) => tick > ages.domain[0])
+        .map(({ tick }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two clocks may go wrong together.
+          <path key={index} className="onset" d={`M${x(tick)},${top}V${bottom}`} />
+        ))}
       {labels.map(({ text, from }) => (
         <text key={text} className="outage-label" x={from} y={top - 2}>
           {text}

@@ -177,7 +177,7 @@ function numberShapes({ viewport }: SceneInput, arrows: readonly HopArrow[], tak
   const reach = NUMBER.radius * viewport.textScale
   return arrows.flatMap((arrow): Shape[] => {
     const { hop, route, style } = arrow
-    if (!('number' in hop) || hop.number === null) return []
+    if (!('number' in hop)) return []
     // Put the number beside a short arrow, where it would otherwise hide the shaft or the head.
     const isShort = distance(route[0], route[2]) < 4 * reach + 2 * style.head
     const aside = reach + style.head / 2
