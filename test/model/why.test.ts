@@ -331,6 +331,12 @@ test('a lost timestamp that a wrong clock would have rejected is not blamed', as
   expect(checkCauses(run, 7, 3)).toEqual(['wrote', 'reached', 'timed-out'])
 })
 
+test('an operator’s removal is not put down to a timeout', async () => {
+  const actions = [{ at: 100, kind: 'remove', node: 3, by: 7 }]
+  const run = await openAt(110, { protocol: 'redis', params: {}, actions })
+  expect((await wordsOf(run, 7, 3)).slice(1)).toEqual(['- 10.00 s: An operator told n7 to remove n3.'])
+})
+
 test('a pause that a kill has ended is not called a resumption', async () => {
   const run = await openAt(220, { actions: [{ at: 80, kind: 'freeze', node: 3 }, kill(200)] })
   expect(await wordsOf(run, 7, 3)).toContain('- 2.00 s: n3 was paused, and was killed at 5.00 s.')

@@ -95,6 +95,7 @@ export function checkCauses(run, observer, member) {
         flights.some(({ from, to, sentTick }) => from === node && to === member && sentTick === tick),
       'probe-failed': () => decides('wake'),
       'timed-out': () => decides('wake'),
+      removed: () => decides('wake'),
       unrefuted: () => decides('wake'),
       counted: () => decides('deliver'),
       'ran-script': () => decides(),

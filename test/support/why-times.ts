@@ -124,14 +124,13 @@ export function checkTimes({ run, observer, member, causes, acts, entryAt, fligh
     })
     rule(`(waited|unanswered for) over ${SECONDS}( on n\\d+’s \\w+ clock)?`, (verb, seconds, onClock) => {
       const isPing = verb !== 'waited'
+      const kindOf = (act) => protocol.messageKinds[flightOf(act)?.kind]?.name
       const isAnswer = (act) =>
         act.kind === 'deliver' &&
         act.from === member &&
-        protocol.messageKinds[flightOf(act)?.kind]?.name === 'pong'
-      const since = isPing
-        ? (acts.findLast((act) => act.node === judge && act.after <= verdict.before && isAnswer(act))?.tick ??
-          0)
-        : heardTick()
+        (isPing ? kindOf(act) === 'pong' : act.learned.includes(member))
+      const since =
+        acts.findLast((act) => act.node === judge && act.after <= verdict.before && isAnswer(act))?.tick ?? 0
       expect(msOf(seconds), text).toBe(nodeTimeoutMs ?? tFailMs)
       expect(onClock ? timerMs(judge, since, tick) : trueMs(tick) - trueMs(since), text).toBeGreaterThan(
         msOf(seconds),

@@ -71,6 +71,7 @@ export const enWhy = ({ list, number, plural, exactSeconds }: Format) => {
     onClock: (time: string, node: number, drift: 'fast' | 'slow') => `${time} on ${n(node)}’s ${drift} clock`,
     resumed: (node: number) => `${n(node)} resumed after a pause, and checked its timers first.`,
     restarted: (node: number) => `${n(node)} restarted.`,
+    removed: (node: number, member: number) => `An operator told ${n(node)} to remove ${n(member)}.`,
     remembered: (node: number, isSuspicion: boolean) =>
       `${n(node)} restarted, and read the ${isSuspicion ? 'suspicion' : 'verdict'} from its saved list.`,
     lost: (from: number, to: number, stamp: string) =>

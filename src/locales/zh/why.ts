@@ -48,6 +48,7 @@ export const zhWhy = ({ number, exactSeconds }: Format): ReturnType<typeof enWhy
     onClock: (time, node, drift) => `${time}（按 ${driftingClock(node, drift)}）`,
     resumed: (node) => `${n(node)} 结束暂停，先检查了计时器。`,
     restarted: (node) => `${n(node)} 重启。`,
+    removed: (node, member) => `运维人员让 ${n(node)} 移除 ${n(member)}。`,
     remembered: (node, isSuspicion) =>
       `${n(node)} 重启，从保存的列表中读出了这一${isSuspicion ? '怀疑' : '判定'}。`,
     lost: (from, to, stamp) => `${n(from)} 向 ${n(to)} 发出更新的${stamp}，但消息丢失。`,

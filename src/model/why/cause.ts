@@ -51,6 +51,8 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
     }
   /** The node restarted with the belief in its saved list. */
   | { readonly kind: 'remembered'; readonly belief: number }
+  /** An operator told the node to remove the member. */
+  | { readonly kind: 'removed'; readonly belief: number }
   /** The node changed its belief by itself. */
   | { readonly kind: 'unrefuted' | 'counted' | 'ran-script'; readonly belief: number }
   | {

@@ -155,6 +155,10 @@ function causesOfDecision(source: Source, change: EntryChange, isObserver: boole
   const decision = { tick, node, belief, hops: [] }
   if (change.message) return isOwnCount(run, change) ? [{ ...decision, kind: 'counted' }] : []
   if (change.cause !== 'wake' || !previous) return []
+  const isOrdered = run.schedule.scenario.actions.some(
+    (one) => one.kind === 'remove' && one.at === tick && one.by === node && one.node === member,
+  )
+  if (isOrdered && isFailed(belief)) return [{ ...decision, kind: 'removed' }]
   if (presenterFor(run.protocol).suspicionOf) {
     if (previous.belief === SUSPECT && isFailed(belief))
       return [
@@ -167,7 +171,10 @@ function causesOfDecision(source: Source, change: EntryChange, isObserver: boole
   const wasPaused = obstacle?.kind === 'resumed'
   const { stamp, heardTick } = previous
   const hasStamp = stamp !== ABSENT && obstacle?.kind !== 'restarted'
-  const isSinceStamp = hasStamp && (wasPaused || !isFromBeforeWatching(run, previous, tick))
+  // In a ring, another node's announcement raises the counter without restarting the timer.
+  const isRelayed =
+    run.protocol.monitorsSubset && heldMs(run, previous, tick) <= Number(run.schedule.scenario.params.tFailMs)
+  const isSinceStamp = hasStamp && !isRelayed && (wasPaused || !isFromBeforeWatching(run, previous, tick))
   const showsStamp = isObserver && isSinceStamp && run.protocol.stamp !== 'incarnation'
   return [
     ...(showsStamp ? causesOfStamp(source, previous) : []),
@@ -189,11 +196,15 @@ function causesOfSuspicion({ run, member }: Source, entry: EntryChange): Cause[]
  * Whether the entry's heartbeat is too old to have started the node's current timer. In a ring, a node starts a new
  * timer when it begins to monitor a member.
  */
-function isFromBeforeWatching({ protocol, schedule }: Run, entry: EntryChange, tick: number): boolean {
-  const { tFailMs, roundMs } = schedule.scenario.params
-  const clock = schedule.monotonicOf(entry.node)
-  const ageMs = clock.at(Math.floor(tick)) - clock.at(entry.heardTick)
-  return protocol.monitorsSubset === true && ageMs > Number(tFailMs) + roundMs
+function isFromBeforeWatching(run: Run, entry: EntryChange, tick: number): boolean {
+  const { tFailMs, roundMs } = run.schedule.scenario.params
+  return run.protocol.monitorsSubset === true && heldMs(run, entry, tick) > Number(tFailMs) + roundMs
+}
+
+/** For how long a node has held an entry's stamp, by its own clock. */
+function heldMs({ schedule }: Run, { node, heardTick }: EntryChange, tick: number): number {
+  const clock = schedule.monotonicOf(node)
+  return clock.at(Math.floor(tick)) - clock.at(heardTick)
 }
 
 /**

@@ -98,6 +98,8 @@ function describeCause(source: Question, cause: Cause, isDecisive: boolean): str
     case 'resumed':
     case 'restarted':
       return why[cause.kind](node)
+    case 'removed':
+      return why.removed(node, member)
     case 'remembered':
       return why.remembered(node, cause.belief === SUSPECT)
     case 'lost':
