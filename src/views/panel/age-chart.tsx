@@ -22,8 +22,8 @@ import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 
 /** The axes take 36 px of this. */
 const HEIGHT_PX = 188
-/** A presentation has larger type, and shares its column with a node's actions. */
-const PRESENTED_HEIGHT_PX = 132
+/** In a short window or a presentation's larger type, the sentences and the detection time must fit beside it. */
+const LOW_HEIGHT_PX = 132
 /** The handle's knob stands this far beside the plot, because the newest verdict's mark is at the end of its line. */
 const KNOB_OUTSET_PX = 20
 /** What the knob needs besides the chart's own margin. */
@@ -42,17 +42,27 @@ const VERDICT_STYLES = [
 /** Only for the key: `AgeLines` draws the lines. */
 const OTHERS_STYLE = { mark: 'line', color: 'body-edge', points: [] } as const
 
+interface Size {
+  /** Whether the chart must leave room for the rest of the panel. It is then lower, and has no key. */
+  readonly isLow: boolean
+}
+
 /** Shows nothing if the protocol or the recording has no age to plot. */
-export function AgeChart({ run, node }: NodeProps) {
+export function AgeChart({ run, node, isLow }: NodeProps & Size) {
   const source = { run, frame: run.frame, t: useMessages() }
   const measure = ageMeasureOf(source)
   const name = measure?.kind === 'phi' ? 'threshold' : 'tFailMs'
   const timeout = useTimeout(measure ? { name, value: measure.limit } : undefined)
   const ages = readAges(source, node, observerInStep(run, node), timeout.isHeld)
-  return ages && <AgeSection run={run} ages={ages} timeout={timeout} />
+  return ages && <AgeSection run={run} ages={ages} timeout={timeout} isLow={isLow} />
 }
 
-function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; readonly timeout: Timeout }) {
+interface SectionProps extends LiveProps, Size {
+  readonly ages: Ages
+  readonly timeout: Timeout
+}
+
+function AgeSection({ run, ages, timeout, isLow }: SectionProps) {
   const { ages: t, format } = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
   const { kind, member, limit, emphasised, lines } = ages
@@ -70,9 +80,10 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
   const top = useEased(Math.max(ages.top, timeout.line / MAX_LINE_SHARE), timeout.isHeld)
   const fromTick = useEased(ages.domain[0], timeout.isHeld)
   const toTick = useEased(ages.domain[1], timeout.isHeld)
+  const height = top - ages.bottom
   // The line's label takes two rows: its value, and its name above that.
   const isClear = (value: number): boolean =>
-    value < timeout.line - 0.12 * top || value > timeout.line + 0.26 * top
+    value < timeout.line - 0.15 * height || value > timeout.line + 0.32 * height
   const describe = kind === 'phi' ? format.number : format.exactSeconds
   const series = VERDICT_STYLES.map(
     (style): Series => ({
@@ -84,14 +95,14 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
         .map(({ tick, observer, to }) => ({
           x: tick,
           // Just above the line, so that a low peak is not hidden by its own mark.
-          y: limit + 0.06 * top,
+          y: limit + 0.06 * height,
           label: t.verdict(t.verdicts[style.kind](member), observer, format.seconds(clockAt(tick, params))),
           onSelect: () => void run.player.revisit({ tick, node: member, observer, to }),
         })),
     }),
   ).filter(({ points }) => points.length > 0)
   return (
-    <section className="age-chart" ref={ref}>
+    <section className="age-chart" data-low={isLow || undefined} ref={ref}>
       <h3>
         <Names>{before}</Names>
         <bdi className="charted" translate="no">
@@ -101,12 +112,12 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
       </h3>
       <Chart
         width={Math.max(0, width - KNOB_MARGIN_PX * fontScale())}
-        height={(isPresented ? PRESENTED_HEIGHT_PX : HEIGHT_PX) * fontScale()}
+        height={(isPresented || isLow ? LOW_HEIGHT_PX : HEIGHT_PX) * fontScale()}
         label={heading}
         x={{ domain: [fromTick, toTick], unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
         y={{
-          domain: [0, top],
-          ticks: [timeout.line, ...ticks(0, top, 3).filter(isClear)],
+          domain: [ages.bottom, top],
+          ticks: [timeout.line, ...ticks(ages.bottom, top, 3).filter(isClear)],
           format: (value) => describe(value === timeout.line ? timeout.value : value),
           // The margin does not change with the value.
           marginFor:
@@ -162,9 +173,14 @@ function AgeLines({
   const faults = sort([...ages.networkFaults, ...ages.outages], ({ tick }) => tick)
   const labels: { readonly text: string; readonly from: number; readonly to: number }[] = []
   // Where two would overlap, the member's own fault explains more than the network's, and a later one more than an earlier.
-  for (const { kind, tick } of [...ages.networkFaults, ...ages.outages].toReversed()) {
-    if (kind === 'absence') continue
-    const text = t.faults[kind](ages.member)
+  const named = [
+    ...ages.networkFaults.map(({ kind, tick }) => ({ tick, text: t.faults[kind](ages.member) })),
+    ...ages.wrongClocks.map(({ node, tick }) => ({ tick, text: t.wrongClock(node) })),
+    ...ages.outages.flatMap(({ kind, tick }) =>
+      kind === 'absence' ? [] : { tick, text: t.faults[kind](ages.member) },
+    ),
+  ]
+  for (const { text, tick } of named.toReversed()) {
     const width = widthInEms(text) * FONT_PX * fontScale()
     const from = Math.min(x(tick), right - width)
     const to = from + width + LABEL_GAP_PX
@@ -181,6 +197,12 @@ function AgeLines({
           d={`M${x(tick)},${top}${kind === 'loss' ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
         />
       ))}
+      {ages.wrongClocks
+        .filter(({ tick }) => tick > ages.domain[0])
+        .map(({ tick }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two clocks may go wrong together.
+          <path key={index} className="onset" d={`M${x(tick)},${top}V${bottom}`} />
+        ))}
       {labels.map(({ text, from }) => (
         <text key={text} className="outage-label" x={from} y={top - 2}>
           {text}
