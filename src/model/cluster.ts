@@ -283,8 +283,8 @@ export interface Hop {
 }
 
 export interface NumberedHop extends Hop {
-  /** The number of the sentence that ends with this hop, if one does. */
-  readonly number: number | null
+  /** The number of the sentence that mentions this hop. */
+  readonly number: number
 }
 
 export const NO_NEWS: News = { deliveries: [], probe: [], lost: [] }

@@ -113,13 +113,11 @@ for (const locale of ['en', 'zh'])
         page,
         `/?locale=${locale}#run=${btoa(JSON.stringify({ scenario, tick: 186, rules: 8 }))}`,
       )
-      for (const node of [3, 1]) {
-        await page.locator(`.graph-node[data-node="${node}"]`).press('Enter')
-        await expect(page.locator('.node-panel h2')).toHaveText(`n${node}`)
-        await expect(page.locator('.why li')).toHaveCount(4)
-        for (const part of ['.why', '.age-chart', '.trade-off'])
-          await expect(page.locator(part)).toBeInViewport({ ratio: 1 })
-      }
+      await page.locator('.graph-node[data-node="3"]').press('Enter')
+      await expect(page.locator('.node-panel h2')).toHaveText('n3')
+      await expect(page.locator('.why li')).toHaveCount(4)
+      for (const part of ['.why', '.age-chart', '.trade-off'])
+        await expect(page.locator(part)).toBeInViewport({ ratio: 1 })
     })
 
 test('a printed legend is whole, and does not refer to the panel', async ({ page }) => {
@@ -170,9 +168,7 @@ for (const [screen, viewport] of [
     await expect(list.locator('tbody tr')).toHaveCount(12)
     await expect(page.locator('.why li').last()).toContainText('n1 will presume n9 dead')
     const buttons = ['Kill n1', 'View as n1'].map((name) => page.getByRole('button', { name }))
-    // On a laptop, the list comes after the failure's chart until the node becomes the topic.
-    const first = screen === 'presented' ? list : page.locator('.trade-off')
-    for (const part of [first, page.locator('.why h2'), ...buttons])
+    for (const part of [list, page.locator('.why h2'), ...buttons])
       await expect(part).toBeInViewport({ ratio: 1 })
     await expect(chart).toHaveText('Age of n9’s timestamp at n1')
     await node.press('Enter')

@@ -15,7 +15,7 @@ import { detectsFailures } from '../../sim/core/protocol.ts'
 import { CUSTOM_PROTOCOL } from '../../sim/core/user-code/custom-protocol.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
-import { MAX_HEIGHT_XL, MAX_WIDTH_MD, SHORT_PANEL } from '../../ui/layouts.ts'
+import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useComparing } from '../../views/compare/compare-button.tsx'
 import { EventLog } from '../../views/events/event-log.tsx'
@@ -34,7 +34,7 @@ import { Intro, LessonOffer } from './guide/intro.tsx'
 import { Suggestion } from './guide/suggestion.tsx'
 import { NodeControls, NodeData, NodeDetails, NodeList, PresenterActions } from './node/node-panel.tsx'
 import { HistoryTools } from './stage/run-tools.tsx'
-import { explainsFailure, FocusEntries, leadsWithList, TopicSection } from './topic-section.tsx'
+import { FocusEntries, leadsWithList, TopicSection } from './topic-section.tsx'
 
 const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
 // It comes with its text in every language.
@@ -54,11 +54,7 @@ export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isEx
   const isPaired = useIsPaired(run)
   const embedded = useViewState(run, isEmbedded)
   const isOriginal = useRun(run, ({ scenario }) => isOriginalSystem(scenario))
-  const isShort = useMedia(SHORT_PANEL) && !isPresenting
-  const canLead = useLiveValue(run, leadsWithList)
-  // A short window has no room for the list above a failure's sentences, chart and detection time.
-  const givesWay = useLiveValue(run, explainsFailure) && isShort
-  const isListFirst = canLead && !givesWay
+  const isListFirst = useLiveValue(run, leadsWithList)
   const list = selected !== null && <NodeData key={`list ${selected}`} run={run} node={selected} />
   // A presented comparison has its answer on the stage. A hidden chart would still mark its node in the graph.
   if (isPresenting && isPaired) return null
@@ -90,12 +86,11 @@ export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isEx
       {selected !== null && <NodeControls key={selected} run={run} node={selected} />}
       {isListFirst && list}
       <TopicSection run={run} isExpanded={isExpanded} />
-      {canLead && givesWay && list}
       <div className="run-panel">
         <Merge run={run} />
         {!hasAllPairs && <SampleStatus run={run} />}
         <FocusEntries run={run} />
-        {!canLead && list}
+        {!isListFirst && list}
         {selected !== null && <NodeDetails key={selected} run={run} node={selected} />}
         <DefaultList run={run} />
         <Background run={run} />

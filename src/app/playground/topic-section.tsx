@@ -144,13 +144,6 @@ export function leadsWithList(run: Run): boolean {
   return !followsChosenUpdate(run) && !(kind === 'member' && stopsLater(run, member))
 }
 
-/** Whether Why is about the failure of a node other than the selected one. */
-export function explainsFailure(run: Run): boolean {
-  const { member } = topicOf(run)
-  const isOther = member !== run.viewState.get().selected
-  return isOther && !isRunning(run.frame, member) && explainedObserverOf(run) !== null
-}
-
 /** A rumour is always the topic, so its tables need not give way to it. */
 function followsChosenUpdate(run: Run): boolean {
   return topicOf(run).kind === 'update' && !spreadsRumour(run.protocol)

@@ -1,4 +1,5 @@
 /** The caption's facts about wrong clocks. A clock is named only if the protocol's ages depend on it. */
+
 import { range } from 'd3'
 import type { Accusations, ClockEffect } from '../../locales/en/narration.ts'
 import type { Run } from '../../session/session.ts'
@@ -7,6 +8,7 @@ import { clockAt } from '../../sim/core/time/clock.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
+import { skewMsAt } from '../simulated/clock-skew.ts'
 import { actualSides } from '../simulated/sides.ts'
 
 interface Source {
@@ -49,10 +51,10 @@ export function readWrongClock(source: Source, focus: number): WrongClock | null
 
 function readWallClock({ run, lists }: Source, node: number, focus: number): WrongClock | null {
   const tick = Math.ceil(run.frame.tick) - 1
-  const aheadMs = skewAt(run, node, tick)
+  const aheadMs = skewMsAt(run, node, tick)
   // Nodes whose clocks are wrong in the same way agree with each other.
   const peers = peersOf(run, node).filter(
-    (peer) => Math.sign(aheadMs - skewAt(run, peer, tick)) === Math.sign(aheadMs),
+    (peer) => Math.sign(aheadMs - skewMsAt(run, peer, tick)) === Math.sign(aheadMs),
   )
   if (Math.abs(aheadMs) < MIN_SKEW_MS || peers.length === 0) return null
   const maxFutureMs = Number(run.schedule.scenario.params.maxFutureMs)
@@ -116,17 +118,13 @@ export function formerSkewOf({ run, lists }: Source, member: number): number | n
   // A timestamp never goes back, so one from the future outlives the fault.
   const peakMs = schedule.clockOf(member).latest(tick) - trueMs
   const isInFuture = (node: number): boolean => node !== member && lists.stamp(node, member) > trueMs
-  const skewMs = skewAt(run, member, tick)
+  const skewMs = skewMsAt(run, member, tick)
   if (peakMs >= MIN_SKEW_MS && (isStopped || skewMs === 0) && range(frame.nodes).some(isInFuture))
     return peakMs
   // A clock that went wrong only after the member's last round has left no mark.
   const roundBefore = Math.max(0, tick + 1 - schedule.timeBase.ticksPerRound)
-  const hasWritten = Math.sign(skewAt(run, member, roundBefore)) === Math.sign(skewMs)
+  const hasWritten = Math.sign(skewMsAt(run, member, roundBefore)) === Math.sign(skewMs)
   const maxFutureMs = Number(schedule.scenario.params.maxFutureMs)
   const wasAccepted = maxFutureMs === 0 || skewMs <= maxFutureMs
   return isStopped && hasWritten && wasAccepted && Math.abs(skewMs) >= MIN_SKEW_MS ? skewMs : null
-}
-
-function skewAt({ schedule }: Run, node: number, tick: number): number {
-  return schedule.clockOf(node).at(tick) - clockAt(tick, schedule.timeBase)
 }

@@ -9,8 +9,8 @@ import type { Declaration } from '../../sim/core/protocol.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { describeStamp, isTimestamp, stampAges } from '../presenters/stamps.ts'
 import { createVerdictCheck } from '../verdicts.ts'
-import { aheadMsOf } from '../why/clocks.ts'
 import { describeActualState, runTimeBase } from './actual-state.ts'
+import { skewMsAt } from './clock-skew.ts'
 
 /**
  * Returns the protocol's belief states, healthiest first, followed by UNKNOWN if it has any. The array is the same each
@@ -52,7 +52,7 @@ export function describeCell(run: Run, { observer, subject }: Pair, t: Messages)
   const belief = describeBelief(run, { observer, subject }, t)
   const ageMs = stampAges(run)(pair)
   const wrongClocks = (isTimestamp(protocol) ? [subject, observer] : [])
-    .map((node) => ({ node, aheadMs: aheadMsOf(run, node, frame.tick) }))
+    .map((node) => ({ node, aheadMs: skewMsAt(run, node, frame.tick) }))
     .filter(({ aheadMs }) => aheadMs !== 0)
   const age = t.format.seconds(Math.abs(ageMs))
   const dated = (text: string): string =>

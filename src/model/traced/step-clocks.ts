@@ -1,4 +1,5 @@
 /** Names the wrong clocks that change an age or a timeout in a step's caption. */
+
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
@@ -6,6 +7,7 @@ import { clockAt } from '../../sim/core/time/clock.ts'
 import { entriesAt } from '../../sim/trace/queries/entry-history.ts'
 import { truthDuring } from '../../sim/trace/queries/outages.ts'
 import type { Measurement } from '../presenters/presenter.ts'
+import { skewMsAt } from '../simulated/clock-skew.ts'
 
 type Moment = Pick<Happening, 'node' | 'tick'>
 
@@ -43,11 +45,11 @@ function describeAge(
   { node, tick }: Moment,
   { member, stamp }: Extract<Measurement, { stamp: number }>,
 ): ClockSentence | undefined {
-  const observerMs = skewAt(run, node, tick)
+  const observerMs = skewMsAt(run, node, tick)
   const memberMs = skewBehind(run, member, stamp, tick)
   if (observerMs === memberMs) return undefined
   const describe = (owner: number, ms: number): string[] => {
-    const isPast = ms !== skewAt(run, owner, tick) || truthDuring(run.trace, owner, tick) === 'down'
+    const isPast = ms !== skewMsAt(run, owner, tick) || truthDuring(run.trace, owner, tick) === 'down'
     return ms === 0 ? [] : [clocks.skew(owner, ms > 0, format.exactSeconds(Math.abs(ms)), isPast)]
   }
   const skews = [...describe(node, observerMs), ...describe(member, memberMs)]
@@ -62,10 +64,6 @@ function describeAge(
     ),
     cause: skews.join(),
   }
-}
-
-function skewAt({ schedule }: Run, node: number, tick: number): number {
-  return schedule.clockOf(node).at(tick) - clockAt(tick, schedule.timeBase)
 }
 
 /**
@@ -84,6 +82,6 @@ function skewBehind(run: Run, member: number, stamp: number, tick: number): numb
     nextTick <= tick &&
     truthDuring(trace, member, nextTick) === 'up' &&
     schedule.clockOf(member).at(nextTick) <= stamp &&
-    skewAt(run, member, nextTick) < 0
-  return skewAt(run, member, isHeldBack ? nextTick : writtenTick)
+    skewMsAt(run, member, nextTick) < 0
+  return skewMsAt(run, member, isHeldBack ? nextTick : writtenTick)
 }

@@ -1,12 +1,9 @@
 /** Words an age that a wrong clock has changed. */
+
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
-
-/** How far a node's wall clock is ahead of the true time; negative if it is behind. */
-export function aheadMsOf({ schedule }: Run, node: number, tick: number): number {
-  return schedule.clockOf(node).at(tick) - clockAt(tick, schedule.timeBase)
-}
+import { skewMsAt } from '../simulated/clock-skew.ts'
 
 /** Whether a node's timers ran fast or slow between two ticks; null if they kept the true time. */
 export function driftOf(run: Run, node: number, fromTick: number, toTick: number): 'fast' | 'slow' | null {
@@ -36,8 +33,8 @@ export function describeSkewedAge(
 ): string | null {
   const nowMs = run.schedule.clockOf(observer).at(tick)
   const clocks = [
-    { node: member, aheadMs: writtenTick === null ? 0 : aheadMsOf(run, member, writtenTick) },
-    { node: observer, aheadMs: aheadMsOf(run, observer, tick) },
+    { node: member, aheadMs: writtenTick === null ? 0 : skewMsAt(run, member, writtenTick) },
+    { node: observer, aheadMs: skewMsAt(run, observer, tick) },
   ].filter(({ aheadMs }) => aheadMs !== 0)
   if (clocks.length === 0) return null
   const [later, earlier] = [Math.max(nowMs, stamp), Math.min(nowMs, stamp)]

@@ -3,15 +3,12 @@ import { range } from 'd3'
 import { UNKNOWN } from '../../sim/core/members/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { Source } from '../presenters/presenter.ts'
-import { presenterFor } from '../presenters/registry.ts'
-import { startingSeeds } from '../traced/seed-retries.ts'
+import { startingSeeds, usesSeeds } from '../traced/seed-retries.ts'
 
 /** Whether a running node has heard of nobody but its seed nodes, and they are all down. A script may call anyone. */
-export function isStranded(source: Source, node: number): boolean {
-  const { run } = source
-  const { frame, protocol, schedule } = run
-  const { shape, meaning } = presenterFor(protocol).topology(source)
-  if (shape !== 'mesh' || meaning || schedule.scenario.code || !isRunning(frame, node)) return false
+export function isStranded({ run, t }: Source, node: number): boolean {
+  const { frame, schedule } = run
+  if (!usesSeeds(run, t) || schedule.scenario.code || !isRunning(frame, node)) return false
   const seeds = startingSeeds(run, node, frame.tick)
   const knowsOther = range(frame.nodes).some(
     (other) =>

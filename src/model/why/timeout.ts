@@ -1,11 +1,13 @@
 /** Says why a node's timeout ran out, and names a clock that had a part in it. */
+
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { entriesAt } from '../../sim/trace/queries/entry-history.ts'
 import { truthDuring } from '../../sim/trace/queries/outages.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
+import { skewMsAt } from '../simulated/clock-skew.ts'
 import type { Cause, Question } from './cause.ts'
-import { aheadMsOf, describeSkewedAge, driftOf } from './clocks.ts'
+import { describeSkewedAge, driftOf } from './clocks.ts'
 
 type TimedOut = Cause & { kind: 'timed-out' }
 
@@ -39,7 +41,7 @@ function describeOldTimestamp(source: Question, cause: TimedOut, timeout: string
   const age = describeSkewedAge(run, held, { observer: node, tick, tense: 'past' }, t)
   const blocked = describeBlockedTimestamps(source, cause)
   // Something newer may have come while the node was paused or down, or with a time that the node rejected.
-  const mayHaveCome = wasPaused || !isSinceStamp || aheadMsOf(run, member, tick) !== 0
+  const mayHaveCome = wasPaused || !isSinceStamp || skewMsAt(run, member, tick) !== 0
   const plain = reasons[mayHaveCome ? 'tooOldUnread' : 'tooOld'](timeout)
   return [blocked, age === null ? plain : reasons.overTimeout(age, timeout)]
     .filter(Boolean)
@@ -52,8 +54,8 @@ function describeBlockedTimestamps(
   { node, tick }: TimedOut,
 ): string | null {
   const { trace, frame, schedule } = run
-  const aheadMs = aheadMsOf(run, member, tick)
-  const wasBehind = written !== null && aheadMsOf(run, member, written.writtenTick) < 0
+  const aheadMs = skewMsAt(run, member, tick)
+  const wasBehind = written !== null && skewMsAt(run, member, written.writtenTick) < 0
   if (aheadMs === 0 || truthDuring(trace, member, tick) !== 'up') return null
   let own = entriesAt(trace, member, frame.tick)[member]
   while (own?.previous && own.tick >= tick) own = own.previous

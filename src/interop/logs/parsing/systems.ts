@@ -38,7 +38,7 @@ export const LOG_SYSTEMS: Readonly<Record<LoggedSystem, System>> = {
   ),
   'consul-wan': memberlist('Consul WAN', 'consul-wan', 'log_level = "info"'),
   loki: memberlist(
-    'Loki / Mimir',
+    'Loki / Mimir / Tempo',
     'loki',
     '-log.level=info',
     /(?:memberlist_logger|memberlist_client|tcp_transport|module_service)\.go|Starting (?:Loki|Tempo|Grafana Mimir)/,
