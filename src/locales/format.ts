@@ -3,6 +3,7 @@ export interface Format {
   number(value: number): string
   /** Compact, for chart axes: 20K, 0.0001. */
   brief(value: number): string
+  /** Whole percent. A share that would round to none or all is written "<1%" or ">99%". */
   percent(share: number): string
   /** One decimal. */
   tenths(value: number): string
@@ -52,7 +53,10 @@ export function createFormat(tag: string): Format {
     tenths: (value) => tenths.format(value),
     hundredths: (value) => hundredths.format(value),
     brief: (value) => brief.format(value),
-    percent: (share) => percent.format(share),
+    percent(share) {
+      if (isNearly(0, share)) return `<${percent.format(0.01)}`
+      return isNearly(1, share) ? `>${percent.format(0.99)}` : percent.format(share)
+    },
     seconds: (ms) => seconds(ms / 1000),
     roughly: (ms) => roughly(ms / 1000),
     precisely: (ms) => precisely(ms / 1000),
@@ -70,6 +74,12 @@ export function createFormat(tag: string): Format {
     list: (items) => joinWithSpaces(list.formatToParts(items).map((part) => part.value)),
     plural: (count, one, other) => (plurals.select(count) === 'one' ? one : other),
   }
+}
+
+/** Whether whole percent would round a share to `end`, which it is not. A sum of shares may miss it by a binary error. */
+function isNearly(end: 0 | 1, share: number): boolean {
+  const distance = end === 0 ? share : 1 - share
+  return distance > 1e-12 && Math.round(100 * share) === 100 * end
 }
 
 /** Whether `roughly` would write a time as 0.0 s. */

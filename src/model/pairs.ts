@@ -1,5 +1,6 @@
 /** The data that the matrix view needs besides a cluster's beliefs, for each kind of recording. */
 
+import { sum } from 'd3'
 import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
@@ -12,6 +13,7 @@ import {
   type BlockPosition,
   blockSide,
   OBSERVER_DOWN,
+  type RoundSample,
 } from '../sim/core/records/round-sample.ts'
 import { type Frame, isRunning } from '../sim/trace/frame.ts'
 import type { Cluster } from './cluster.ts'
@@ -161,8 +163,9 @@ function sampledPairs(run: Run, samples: RoundSamples, t: Messages): Pairs {
   const { nodes } = run.schedule.scenario
   const side = blockSide(nodes)
   const starts = Array.from({ length: Math.ceil(nodes / side) }, (_, block) => block * side)
-  const sample = samples.current?.blocks
-  const lead = sample ? describeBlocks(sample, nodes, t) : t.largeCluster.blocks.sampling
+  const { current } = samples
+  const sample = current?.blocks
+  const lead = sample ? describeBlocks(sample, current, t) : t.largeCluster.blocks.sampling
   const initial = { row: 0, column: Math.min(Math.floor(samples.member / side), starts.length - 1) }
   return {
     observers: starts,
@@ -189,18 +192,28 @@ export function blockRange(block: number, side: number, nodes: number): readonly
   return [nodeName(block * side), nodeName(Math.min(nodes, (block + 1) * side) - 1)]
 }
 
-function describeBlocks(
-  { side, place, pairs, asked, counts }: BeliefBlocks,
-  nodes: number,
-  t: Messages,
-): string {
+function describeBlocks(blocks: BeliefBlocks, round: RoundSample, t: Messages): string {
+  const { side, place, pairs, asked, counts } = blocks
   const { all, selected, sampled } = t.largeCluster.blocks
-  const share = liveShare(counts)
-  const percent = t.format.percent(share === 1 ? 1 : Math.min(0.99, share))
+  const nodes = round.up.length
+  const percent = t.format.percent(withKnownExceptions(liveShare(counts), round))
   const observers = blockRange(place.row, side, nodes).join('–')
   const members = blockRange(place.column, side, nodes).join('–')
   const block = selected(observers, members, describeBeliefCounts(pairs, t))
   return `${all(percent)} ${block} ${sampled(side, asked)}`
+}
+
+/**
+ * The blocks skip most members, and so may miss the one that has failed. Keeps their share from reading as all or
+ * none if the round's other figures show an exception.
+ */
+function withKnownExceptions(share: number, { up, beliefs, live }: RoundSample): number {
+  const pairs = up.length ** 2
+  const livePairs = Math.round(live * pairs)
+  // The total can be a round old, so a first detection shows only in the focus member's column.
+  const isAccused = beliefs.some((belief, observer) => up[observer] === 1 && belief !== LIVE)
+  if (share === 1 && (isAccused || livePairs < sum(up) * up.length)) return 1 - 1 / pairs
+  return share === 0 ? livePairs / pairs : share
 }
 
 /** Returns the share of sampled pairs in which the member is believed alive. */

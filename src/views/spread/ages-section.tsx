@@ -28,8 +28,7 @@ const MIN_VISIBLE_SHARE = 0.001
 export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs, width }: Props) {
   const { spread, format } = useMessages()
   const { ages } = spread
-  const percent = (share: number): string =>
-    share > 0 && share < 0.005 ? `<${format.percent(0.01)}` : format.percent(Math.round(100 * share) / 100)
+  const { percent } = format
   const timeout = useTimeout({ name: 'tFailMs', value: timeoutMs })
   const timeoutRounds = timeout.line / roundMs
   const shown = visibleBins(bins)
@@ -53,7 +52,7 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
         height={HEIGHT_PX}
         label={sentence}
         x={{ domain: [0, oldest], unit: 'ms', factor: roundMs, title: ages.axis }}
-        y={{ domain: [0, top], format: format.percent }}
+        y={{ domain: [0, top], format: percent }}
         rules={[{ x: timeoutRounds, label: ages.timeout(format.duration(timeout.value)) }]}
         overlay={({ x, top, bottom }) => (
           <TimeoutHandle
