@@ -35,6 +35,8 @@ export interface QuestionKind {
   readonly isRisky?: true
   /** The key of the question's title, by goal. The default is the goal's generic title. */
   readonly titles?: Partial<Record<Subject['goal'] | 'any', Title>>
+  /** Set if the title asks about a lower or a higher value. A change the other way gets the generic title. */
+  readonly titleAsks?: 'lower' | 'higher'
 }
 
 const LOSS_PERCENT = 20
@@ -51,6 +53,7 @@ export const QUESTION_KINDS: readonly QuestionKind[] = [
     price: 'falsePositives',
     isRisky: true,
     titles: { detect: 'timeout' },
+    titleAsks: 'lower',
   },
   {
     kind: 'timeout',
@@ -60,6 +63,7 @@ export const QUESTION_KINDS: readonly QuestionKind[] = [
     price: 'falsePositives',
     isRisky: true,
     titles: { detect: 'threshold' },
+    titleAsks: 'lower',
   },
   {
     kind: 'protocol',
@@ -90,6 +94,7 @@ export const QUESTION_KINDS: readonly QuestionKind[] = [
     goal: 'spread',
     price: 'traffic',
     titles: { spread: 'fanout' },
+    titleAsks: 'higher',
   },
   {
     kind: 'relay',

@@ -95,8 +95,10 @@ export function describeQuestion(
   const { questions } = t.race
   if (omitted.length > 0) return questions.without(describeActions(omitted, scenarios[0].params, t))
   const goal = shownGoal ?? questionGoal
-  const { titles = {} } = questionKindOf(change?.name)
-  const specificTitle = (goal && titles[goal]) ?? titles.any
+  const { titles = {}, titleAsks } = questionKindOf(change?.name)
+  const isLower = change !== null && Number(change.value) < Number(scenarios[0].params[change.name])
+  const isOpposite = titleAsks === (isLower ? 'higher' : 'lower')
+  const specificTitle = isOpposite ? undefined : ((goal && titles[goal]) ?? titles.any)
   const genericTitle = goal ?? 'difference'
   return questions[specificTitle ?? genericTitle]
 }

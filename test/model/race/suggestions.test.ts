@@ -142,3 +142,18 @@ test.each([en, zh])(
     expect(titles.at(-2)).toContain(actionLabel(t.faultMessages, actions[1], run.store.get().scenario.params))
   },
 )
+
+test.each([
+  [{ params: { tFailMs: 2000 } }, 'tFailMs', 1000, 'timeout'],
+  [{ params: { tFailMs: 2000 } }, 'tFailMs', 3000, 'detect'],
+  [{ protocol: 'swim', params: { suspicionMult: 4 } }, 'suspicionMult', 2, 'timeout'],
+  [{ protocol: 'swim', params: { suspicionMult: 4 } }, 'suspicionMult', 8, 'detect'],
+  [{ protocol: 'phi' }, 'threshold', 4, 'threshold'],
+  [{ protocol: 'phi' }, 'threshold', 12, 'detect'],
+  [{ params: { fanout: 2 } }, 'fanout', 4, 'fanout'],
+  [{ params: { fanout: 2 } }, 'fanout', 1, 'spread'],
+])('a title names a direction only if the change goes that way: %j, %s %i', (raw, name, value, title) => {
+  const run = openLocalRun(scenarioOf({ ...raw, nodes: 5 }))
+  const pairing = describePairing(run, { ...NO_DIFFERENCE, changes: [{ name, value }] }, en)
+  expect(describeQuestion(pairing, null, en)).toBe(en.race.questions[title])
+})
