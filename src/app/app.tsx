@@ -8,6 +8,7 @@ import type { RunProps } from '../session/session.ts'
 import { spreadsRumour } from '../session/topic/followed.ts'
 import { visitOf } from '../session/visits.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
+import { guardDoubleClicks } from '../ui/controls/double-click.ts'
 import { offerFocus } from '../ui/focus.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
@@ -95,6 +96,7 @@ export function App({ run }: RunProps) {
   }, [page, run, navigations])
   const isCutting = useStore(page.graph, ({ partition }) => partition !== null)
   useEffect(() => installShortcuts(page), [page])
+  useEffect(guardDoubleClicks, [])
   useReloadAfterFailedRetry()
   /** An edit runs in the user's own run, without a test's faults. On a phone, that run is below the editor. */
   const prepareForEdit = async (): Promise<void> => {
