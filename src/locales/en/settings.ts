@@ -6,6 +6,14 @@ import type { ByName, ParameterText } from '../types.ts'
 export const enSettings = ({ number, plural }: Format) => ({
   settings: {
     lead: 'New settings start a new run, with the same faults unless the protocol or size changes. Undo returns to the current run.',
+    /** The notice about the settings that have changed along with the protocol or the size. */
+    switched: {
+      changed: (label: string, value: string, old: string): string => `${label}: now ${value}, was ${old}.`,
+      replaced: (label: string, value: string, oldLabel: string, old: string): string =>
+        `${label} ${value} replaces ${oldLabel} ${old}.`,
+      added: (label: string, value: string): string => `${label}: now ${value}.`,
+      latency: 'Latency',
+    },
     protocol: 'Protocol',
     watch: 'Try',
     source: 'Source',

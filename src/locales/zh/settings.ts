@@ -1,12 +1,18 @@
 /** The settings form, and the label and hint of every parameter, in Chinese. */
 
 import type { enSettings } from '../en/settings.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import type { ByName, ParameterText } from '../types.ts'
 
 export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> => ({
   settings: {
     lead: '新的设置会开始新的运行。协议和节点数不变时，预定故障保留。撤销即可回到当前运行。',
+    switched: {
+      changed: (label, value, old) => withSpaces`${label}从${old}改为${value}。`,
+      replaced: (label, value, oldLabel, old) => withSpaces`${oldLabel}${old}改为${label}${value}。`,
+      added: (label, value) => withSpaces`${label}现为${value}。`,
+      latency: '延迟',
+    },
     protocol: '协议',
     cluster: '集群',
     watch: '试试',

@@ -1,5 +1,6 @@
-/** The offer to repeat the faults that another protocol or size has left behind. */
+/** The notice after another protocol or size: which settings changed with it, and an offer to repeat the faults. */
 import { describeActions } from '../../../model/describe-actions.ts'
+import { compact } from '../../../model/figures/figure.ts'
 import { useViewState } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import { actionTarget } from '../../../session/commands/action-target.ts'
@@ -16,6 +17,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Notice } from '../../../ui/overlays/notice.tsx'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
 import { usePage } from '../../page.ts'
+import { describeSwitch } from './switch-changes.ts'
 import './repeat-offer.css'
 
 interface Props extends RunProps {
@@ -23,33 +25,42 @@ interface Props extends RunProps {
   readonly place: 'toast' | 'header' | 'panel'
 }
 
-/** A dismissed offer does not return in another place. */
+/** A dismissed notice does not return in another place. */
 const dismissed = new WeakSet<UndoStep>()
 
-/** Offers the faults from before another protocol or size, except to someone whom the guide is leading on. */
+/** It is not shown to someone whom the guide is leading on. */
 export function RepeatOffer({ run, place }: Props) {
   const page = usePage()
   const t = useMessages()
   const { notice, except, repeat } = t.controls.earlierFaults
   const isGuided = useStore(page.guide, ({ isFollowed }) => isFollowed)
-  const faults = earlierFaults(run, useStore(run.store))
+  const state = useStore(run.store)
   // A presented comparison has no panel.
   const isComparing = useComparing(run)
   const widePlace = useViewState(run, ({ present }) => present) && !isComparing ? 'panel' : 'toast'
   const isHere = place === (useMedia(PHONE) ? 'header' : widePlace)
-  if (!faults || isGuided || !isHere || dismissed.has(faults.step)) return null
-  const { step, dropped } = faults
-  // Below a presented chart there is room for one row.
-  const plain = place === 'panel' ? '' : notice
-  const text = dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : plain
+  if (isGuided || !isHere) return null
+  const last = state.history.at(-1)
+  const switched = last?.isSwitch && !dismissed.has(last) ? last : null
+  const sentences = switched ? describeSwitch(switched.scenario, state.wantedScenario, run.registry, t) : []
+  const earlier = earlierFaults(run, state)
+  const faults = earlier && !dismissed.has(earlier.step) ? earlier : null
+  const steps = compact([sentences.length > 0 && switched, faults?.step])
+  const [cause] = steps
+  if (!cause) return null
+  if (faults?.dropped.length)
+    sentences.push(except(describeActions(faults.dropped, faults.step.scenario.params, t)))
+  // Below a presented chart there is no room for what the button implies.
+  else if (faults && place !== 'panel') sentences.push(notice)
   return (
     <Notice
       isToast
-      cause={step}
-      onDismiss={() => dismissed.add(step)}
-      text={text}
-      label={repeat}
-      act={() => void repeatFaults(run)}
+      cause={cause}
+      onDismiss={() => {
+        for (const step of steps) dismissed.add(step)
+      }}
+      text={sentences.join(t.steps.space)}
+      {...(faults && { label: repeat, act: () => void repeatFaults(run) })}
     />
   )
 }
