@@ -60,6 +60,8 @@ export interface GuideFacts {
   readonly accused: number
   /** Whether the run stands before the moment at which the false positives were counted. */
   readonly hasGoneBack: boolean
+  /** Whether the count of false positives has risen although the timeout is longer. */
+  readonly hasRisen: boolean
   readonly timeout: string
   /** How long all nodes took to detect the kill; null until they have. */
   readonly detectionTime: string | null
@@ -108,12 +110,14 @@ export const enGuide = {
       `${hasGoneBack ? 'We went back in time. ' : ''}${nodeName(node)} is running, but ${nodeName(observer)}’s timestamp for it is over ${timeout} old, so ${nodeName(observer)} presumes it dead.`,
     recovered: ({ node, observer }: GuideFacts): string =>
       `${nodeName(node)}’s timestamp was only late, and ${nodeName(observer)} takes ${nodeName(node)} back. What if ${nodeName(observer)} had waited?`,
-    lengthen: ({ timeout }: GuideFacts): string =>
-      `Even with ${timeout}, some timestamps arrive too late, so false positives remain.`,
+    lengthen: ({ timeout, hasRisen }: GuideFacts): string =>
+      hasRisen
+        ? 'The count rose: a mistake counts once however long it lasts, and shorter ones can recur sooner.'
+        : `Even with ${timeout}, some timestamps arrive too late, so false positives remain.`,
     price: ({ node, timeout, detectionTime }: GuideFacts): string =>
       detectionTime
-        ? `A longer timeout means fewer false positives, but slower detection. For ${nodeName(node)} it took ${detectionTime}.`
-        : `A longer timeout means fewer false positives. The price: a real failure now goes undetected for about ${timeout}.`,
+        ? `A long enough timeout makes false positives rare, but detection slow. For ${nodeName(node)} it took ${detectionTime}.`
+        : `A long enough timeout makes false positives rare. The price: a real failure goes undetected for about ${timeout}.`,
   },
   /** What to click, by control. */
   asks: {

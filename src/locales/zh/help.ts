@@ -85,11 +85,14 @@ export const zhGuide: typeof enGuide = {
       `${hasGoneBack ? '已回到过去。' : ''}${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是判定它失效。`,
     recovered: ({ node, observer }) =>
       `${nodeName(node)} 的时间戳只是迟到了，${nodeName(observer)} 重新认为它存活。如果 ${nodeName(observer)} 多等一会儿呢？`,
-    lengthen: ({ timeout }) => `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,
+    lengthen: ({ timeout, hasRisen }) =>
+      hasRisen
+        ? '次数反而增加了：一次误报不论持续多久都只计一次，结束得越早，就能越早再次发生。'
+        : `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,
     price: ({ node, timeout, detectionTime }) =>
       detectionTime
-        ? `超时越长，误报越少，但检测越慢。检测到 ${nodeName(node)} 的故障用了 ${detectionTime}。`
-        : `超时越长，误报越少。代价是：真正的故障现在要过约 ${timeout}才会被检测到。`,
+        ? `超时足够长，误报就很少，但检测会变慢。检测到 ${nodeName(node)} 的故障用了 ${detectionTime}。`
+        : `超时足够长，误报就很少。代价是：真正的故障要过约 ${timeout}才会被检测到。`,
   },
   asks: {
     message: () => '点击“下一步”。',

@@ -2,7 +2,7 @@
 import './guide.css'
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import type { Messages } from '../../../locales/index.ts'
-import { latestDetection } from '../../../model/trade-off.ts'
+import { latestDetection, tradeOffOf } from '../../../model/trade-off.ts'
 import { useLive } from '../../../model/use-run.ts'
 import { OPENING } from '../../../session/opening.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
@@ -19,6 +19,7 @@ import { Names } from '../../../ui/names.tsx'
 import { WholeWords } from '../../../ui/whole-words.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { type Page, usePage } from '../../page.ts'
+import { baselineOf } from '../controls/baseline.ts'
 import { finishGuide } from '../start-over.ts'
 import { pickFalsePositive } from './false-positive.ts'
 import { GuideButton } from './guide-button.tsx'
@@ -26,6 +27,7 @@ import { closeGuide } from './guide-state.ts'
 import {
   type GuideStep,
   guideStepOf,
+  hasCountRisen,
   NODE_TO_KILL,
   pendingDetectionOf,
   stepAfterRewind,
@@ -79,7 +81,7 @@ export function Guide({ run: handle }: RunProps) {
   const tooShortMs = useStore(page.guide, (state) => state.tooShortMs)
   const hasConcluded = useStore(page.guide, (state) => state.hasConcluded)
   const countedTick = useStore(page.guide, (state) => state.countedTick)
-  const now = useGuideStep(run, guideStepOf(run, tooShortMs, countedTick > 0))
+  const now = useGuideStep(run, guideStepOf(run, { tooShortMs, countedTick, hasConcluded }))
   const verdict = now?.verdict
   useEffect(() => {
     if (verdict) page.guide.set({ tooShortMs: timeoutMs })
@@ -88,7 +90,10 @@ export function Guide({ run: handle }: RunProps) {
     if (now === null && hasConcluded) page.guide.set({ isOpen: false })
     rememberPlace(page)
   })
-  const step = now && (hasConcluded ? 'price' : now.step)
+  const hasRisen = hasCountRisen(baselineOf(page), tradeOffOf(run))
+  // The conclusion gives way while the figures beside it seem to contradict it.
+  const conclusion = hasRisen ? 'lengthen' : 'price'
+  const step = now && (hasConcluded ? conclusion : now.step)
   const node = now?.node ?? 0
   const offersLarger = nodes <= OPENING.nodes && hasSettings(run.viewState.get())
   const isLast = step === 'price' || (step === 'noticed' && !offersLarger)
@@ -152,6 +157,7 @@ export function Guide({ run: handle }: RunProps) {
     accused: example?.member ?? node,
     observer: verdict?.observer ?? 0,
     hasGoneBack: cursorTick < countedTick,
+    hasRisen,
     timeout: format.exactSeconds(timeoutMs),
     detectionTime: detection?.ms ? format.precisely(detection.ms) : null,
   }

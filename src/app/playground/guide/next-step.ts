@@ -2,7 +2,7 @@
 
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
-import { latestDetection } from '../../../model/trade-off.ts'
+import { latestDetection, type TradeOff } from '../../../model/trade-off.ts'
 import { defaultScenario } from '../../../session/default-scenario.ts'
 import { OPENING } from '../../../session/opening.ts'
 import type { Run } from '../../../session/session.ts'
@@ -13,7 +13,7 @@ import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detec
 import { spreadOf } from '../../../sim/trace/queries/infection.ts'
 import { falsePositivesAt, type Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { falsePositiveShown } from './false-positive.ts'
-import { MANY_NODES } from './guide-state.ts'
+import { FRESH_GUIDE, type GuideState, MANY_NODES } from './guide-state.ts'
 
 /** From the first message to a failure that every node has detected. */
 type DetectionStep = 'start' | 'merge' | 'join' | 'choose' | 'kill' | 'rewound' | 'wait' | 'due' | 'noticed'
@@ -35,15 +35,12 @@ interface Suggestion {
 export const NODE_TO_KILL = 4
 const NODE_TO_FOLLOW = 0
 
-/**
- * Returns the current step; null while the user is off the guided path. The other arguments are what the run does not
- * tell: the timeout under which the user has watched a false positive, and whether they have caused any.
- */
-export function guideStepOf(
-  run: Run,
-  tooShortMs: number | null = null,
-  hasShortened = false,
-): Suggestion | null {
+/** What the guide has shown so far, which the run does not tell. */
+type Progress = Pick<GuideState, 'tooShortMs' | 'countedTick' | 'hasConcluded'>
+
+/** Returns the current step; null while the user is off the guided path. */
+export function guideStepOf(run: Run, progress: Partial<Progress> = {}): Suggestion | null {
+  const { tooShortMs, countedTick, hasConcluded } = { ...FRESH_GUIDE, ...progress }
   if (!capabilitiesOf(run).hasTrace) return null
   const { scenario, branches } = run.store.get()
   const { nodes, params, actions } = scenario
@@ -61,10 +58,12 @@ export function guideStepOf(
   }
   if (!sameScenario(settings, opening)) return null
   if (!isEnlarged) return detectionStepOf(run)
+  // In the larger cluster, only the last step is about a kill.
+  if (actions.length > 0 && !hasConcluded) return null
   // The larger cluster begins with the timeout that the user left in the smaller one.
   const enlarged = branches[branches.findLastIndex((branch) => branch.scenario.nodes < nodes) + 1]
   const hasFirstTimeout = params.tFailMs === (enlarged?.scenario ?? opening).params.tFailMs
-  const spreading = hasFirstTimeout && tooShortMs === null && !hasShortened ? accuracyStepOf(run) : null
+  const spreading = hasFirstTimeout && tooShortMs === null && countedTick === 0 ? accuracyStepOf(run) : null
   return spreading && spreading.step !== 'shorten' ? spreading : tradeOffStepOf(run, tooShortMs)
 }
 
@@ -76,6 +75,13 @@ export function stepAfterRewind(found: GuideStep, shown?: GuideStep, resting?: G
   if (found === 'price' && shown === 'lengthen') return shown
   if (found === 'merge' && shown === 'start') return shown
   return (found === 'join' || found === 'choose') && resting === 'start' ? resting : found
+}
+
+/** Whether a longer timeout has just raised the count of false positives, as the panel shows beside the earlier count. */
+export function hasCountRisen(before: TradeOff | null, now: TradeOff | null): boolean {
+  if (!before?.falsePositives || !now?.falsePositives || before.atMs !== now.atMs) return false
+  const isLonger = Number(now.scenario.params.tFailMs) > Number(before.scenario.params.tFailMs)
+  return isLonger && now.falsePositives.givenUp > before.falsePositives.givenUp
 }
 
 /** The start of the round in which a failure is first detected; null until that round has been computed. */

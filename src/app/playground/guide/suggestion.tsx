@@ -65,7 +65,8 @@ export function Suggestion({ run: handle }: RunProps) {
   // A selected node's actions need the room.
   const isBrief = run.viewState.get().selected !== null
   const background = hasSizePrompt ? explainTimeout(run, t) : suggestions.protocols[protocol]?.holds
-  const namesLesson = title !== undefined && !isAsking
+  // Beside the way back, the title would need a second line.
+  const namesLesson = title !== undefined && !isAsking && !canReturn
   return (
     <div className={isBrief ? 'guide suggestion brief' : 'guide suggestion'} data-links-only={!isAsking}>
       <div>

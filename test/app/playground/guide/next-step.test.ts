@@ -111,9 +111,9 @@ test.each([2, 3, 4])(
       expect([run.frame.up[node], run.frame.beliefs[observer * 12 + node]]).toEqual([1, belief])
     }
     await setTimeoutRounds(rounds + 1)
-    expect(guideStepOf(run, rounds * 250).step).toBe('lengthen')
+    expect(guideStepOf(run, { tooShortMs: rounds * 250 }).step).toBe('lengthen')
     await setTimeoutRounds(8)
-    expect(guideStepOf(run, rounds * 250).step).toBe('price')
+    expect(guideStepOf(run, { tooShortMs: rounds * 250 }).step).toBe('price')
   },
 )
 

@@ -3,6 +3,7 @@ import { Suggestion } from '../../../../src/app/playground/guide/suggestion.tsx'
 import { SUGGESTIONS, targetOf, trySuggestion } from '../../../../src/app/playground/guide/suggestions.ts'
 import { en as t } from '../../../../src/locales/en.ts'
 import { drawAt, openLocalRun } from '../../../support/open-run.ts'
+import { openPage } from '../../../support/page.ts'
 import { markupOf, plain } from '../../../support/page-text/render.tsx'
 import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { scenarioOf } from '../../../support/play.ts'
@@ -10,6 +11,12 @@ import { scenarioOf } from '../../../support/play.ts'
 // A link reads the page's address.
 beforeAll(() => void vi.stubGlobal('location', new URL('http://localhost/')))
 afterAll(() => void vi.unstubAllGlobals())
+
+function cardAfterGuide(run) {
+  const page = openPage(run)
+  page.guide.set({ isOpen: false })
+  return plain(markupOf(<Suggestion run={run} />, t, page))
+}
 
 const CARDS = [
   ...Object.keys(SUGGESTIONS).map((protocol) => [protocol, 5] as const),
@@ -32,7 +39,7 @@ test.each(CARDS)(
     // Watching from the start changes nothing, so it stays on offer.
     expect(card().includes(t.suggestions.buttons[does])).toBe(does === 'replay')
     if (does === 'replay') return
-    if (nodes === 5) expect(card()).toContain(t.lessonTitles[SUGGESTIONS[protocol].lesson].title)
+    if (nodes === 5) expect(cardAfterGuide(run)).toContain(t.lessonTitles[SUGGESTIONS[protocol].lesson].title)
 
     await run.undo()
     expect(card()).toContain(t.suggestions.buttons[does])
@@ -49,7 +56,8 @@ test.each(CARDS)(
     const offered = card()
     await run.inject({ kind: 'partition', members: '0-1' })
     const { title } = t.lessonTitles[nodes === 5 ? SUGGESTIONS[protocol].lesson : 'growing']
-    expect(card()).toBe(plain(t.suggestions.namedLesson(title)) + t.guide.back)
+    expect(card()).toBe(t.suggestions.lesson + t.guide.back)
+    expect(cardAfterGuide(run)).toBe(plain(t.suggestions.namedLesson(title)))
     await run.undo()
     expect(card()).toBe(offered)
   },
