@@ -6,7 +6,7 @@
  */
 
 import { NO_CHANGES } from '../../model/lists/changes.ts'
-import { type Box, overlaps } from '../../ui/draw/geometry.ts'
+import type { Box } from '../../ui/draw/geometry.ts'
 import { boxOfLabel } from '../../ui/draw/pen.ts'
 import { filledRect, isLabel, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Group } from '../../ui/draw/svg-layer.ts'
@@ -25,12 +25,14 @@ import { crossBoxes, hopArrows, hopLabels, hopShapes, pathBoxes } from './layers
 import { selectedViewGroups } from './layers/selected-view.ts'
 import { sharedTints } from './layers/shared-bubbles.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
-import { stepScene, timedOutLinks } from './layers/step.ts'
+import { bystandersOf, stepScene, timedOutLinks } from './layers/step.ts'
 import { timerShapes, timerTag } from './layers/timers.ts'
 import { ownMessageShapes, viewpointShapes } from './layers/viewpoint.ts'
 import type { SceneInput } from './scene-input.ts'
 import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
+import { VEIL_OPACITY } from './transitions.ts'
+import { uncovered } from './uncovered.ts'
 
 export interface GraphScene {
   /** The links, the nodes and their lists, without their text. The messages are a separate layer. */
@@ -39,8 +41,6 @@ export interface GraphScene {
   readonly groups: readonly Group[]
   readonly cards: readonly PlacedCard[]
 }
-
-const VEIL_OPACITY = 0.8
 
 export function graphScene(input: SceneInput): GraphScene {
   const { cluster, layoutName, viewport } = input
@@ -68,7 +68,7 @@ export function graphScene(input: SceneInput): GraphScene {
     ...hopShapes(input, arrows),
     ...choiceShapes(input),
   ]
-  const stepNodes = isVeiled ? step.nodes : []
+  const stepNodes = isVeiled ? [...step.nodes, ...bystandersOf(input, step)] : []
   let groups: Group[] = []
   const titleOf = (input.level !== 'table' && cluster.metric.title) || cluster.lists?.title
   const badges = new Map([...bodies.keys()].map((node) => [node, badgeShapes(input, node)]))
@@ -173,14 +173,6 @@ function tableInputOf(input: SceneInput): TableInput | null {
       title: (observer) => (level === 'table' ? spreadLabel(input, spread, observer) : null),
     }),
   }
-}
-
-/** Removes the text that is hidden behind `covers`, so that it can be neither selected nor read aloud. */
-function uncovered(groups: readonly Group[], covers: readonly Box[]): readonly Group[] {
-  if (covers.length === 0) return groups
-  const isVisible = (shape: Shape): boolean =>
-    !isLabel(shape) || !covers.some((cover) => overlaps(boxOfLabel(shape), cover))
-  return groups.map((group) => ({ ...group, shapes: group.shapes.filter(isVisible) }))
 }
 
 /** The messages in flight, which are repainted on every frame. */

@@ -14,6 +14,9 @@ export interface Progress {
 
 export const FINISHED: Progress = { step: 1, snaps: new Map() }
 
+/** How much a step fades whatever has no part in it. */
+export const VEIL_OPACITY = 0.8
+
 const MERGE_MS = 2600
 const STEP_MS = 1300
 const SNAP_MS = 800

@@ -13,6 +13,7 @@ import {
   boxAround,
   centreOf,
   clamp,
+  clampBox,
   distance,
   moved,
   type Point,
@@ -209,8 +210,10 @@ function restingPlaces(
   const size = scaled(mergeBlock.size, scale)
   const lists = listBoxesOf(input, replaced ? [from] : [from, to])
   const route = routeBetween(input, from, to)
+  // A merge can add rows or a column, so in its original place the table may leave the picture or cover a node.
+  const inPlace = list && replaced && clampBox({ ...replaced, ...scaled(list, scale) }, input.viewport.size)
   const wanted =
-    list && replaced ? moved(replaced, list, -scale) : boxAround(list ? positionOf(input, to) : end, size)
+    list && inPlace ? moved(inPlace, list, -scale) : boxAround(list ? positionOf(input, to) : end, size)
   const obstacles = {
     involved: [from, to],
     texts: [...lists, ...labels, ...(list ? [] : [squareAt(end, 10)])],
@@ -219,12 +222,7 @@ function restingPlaces(
   const cardSize = scaled(mergeBlock.copy, scale)
   const block = clearPlace(input, { ...wanted, ...size }, obstacles)
   const bodies = input.positions.map((position) => squareAt(position, input.radius))
-  // A merge can add rows, so check that the table would not cover a node in its original position.
-  const mayStay =
-    replaced !== null &&
-    list !== null &&
-    firstClear([{ ...replaced, ...scaled(list, scale) }], bodies) &&
-    input.viewport.zoom.k === 1
+  const mayStay = replaced && inPlace && firstClear([inPlace], bodies) && input.viewport.zoom.k === 1
   if (!mayStay || distance(block, wanted) < replaced.width) return { block, card: { ...block, ...cardSize } }
   // The block is so far away that the table would seem to be another node's. Look for a place at the table's
   // own height, which may exist on a phone.
@@ -236,7 +234,7 @@ function restingPlaces(
   const card = clearPlace(
     input,
     { ...wanted, ...cardSize },
-    { ...obstacles, texts: [...obstacles.texts, replaced] },
+    { ...obstacles, texts: [...obstacles.texts, inPlace] },
   )
   return { block: { ...wanted, ...size }, card }
 }

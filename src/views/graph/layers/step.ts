@@ -8,12 +8,12 @@ import { groups, sort } from 'd3'
 import type { LabelledCall, ShownStep, Timeout } from '../../../model/cluster.ts'
 import { NO_CHANGES } from '../../../model/lists/changes.ts'
 import type { MemberListRow } from '../../../model/lists/member-lists.ts'
-import { LIVE } from '../../../sim/core/members/belief.ts'
+import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import { pointOn } from '../../../ui/draw/curve.ts'
 import { type Box, boxAround, directionOf, distance, type Size, scaled } from '../../../ui/draw/geometry.ts'
-import { createPen, type Pen, textWidth } from '../../../ui/draw/pen.ts'
+import { boxOfLabel, createPen, type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
-import type { Shape } from '../../../ui/draw/shape.ts'
+import { isLabel, type Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
 import { clearPlace } from '../card-placement.ts'
@@ -22,11 +22,13 @@ import { eased, routeBetween, routeFraction } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
 import { drawTimeLeft, type TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
+import { uncovered } from '../uncovered.ts'
 import { badgeShapes } from './badges.ts'
 import { type ExchangeScene, exchangeScene, FLIGHT } from './exchange.ts'
 import { mutualShapes } from './links.ts'
-import { listBoxesOf, listShapes } from './lists.ts'
+import { listBoxesOf, listBoxOf, listShapes } from './lists.ts'
 import { callShapes } from './messages.ts'
+import { timerShapes } from './timers.ts'
 
 /** When a step animates a timeout, the bar starts at this fraction of its full length and empties. */
 const TIMEOUT_START_SHARE = 0.3
@@ -44,36 +46,71 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
     isLost: call.isLost && flown === 1,
   }))
   const left = TIMEOUT_START_SHARE * Math.max(0, 1 - progress.step / TAKES_EFFECT)
-  const ofCalls = callLabels(input, step.calls, listBoxesOf(input, step.nodes))
-  const labels = [...ofCalls, ...timerLabels(input, step, left, ofCalls)]
+  const bystanders = bystandersOf(input, step)
+  const unfaded = [...step.nodes, ...bystanders]
+  const badges = unfaded.flatMap((node) => badgeShapes(input, node).filter(isLabel).map(boxOfLabel))
+  const texts = [...listBoxesOf(input, unfaded), ...badges]
+  const labels = [...callLabels(input, step.calls, texts), ...timerLabels(input, step, left, texts)]
   const labelBoxes = labels.map(({ box }) => box)
   // While its content is being fetched, a message is only an arrow.
   const exchange = merge?.rows ? exchangeScene(input, tables, merge, labelBoxes) : null
   const ends = exchange && merge ? [merge.flight.from, merge.flight.to] : []
   const drained = drainedTables(tables, step, left)
-  const lists = step.nodes
-    .filter((node) => !ends.includes(node))
-    .map(
-      (node): Group => ({
-        kind: 'list',
-        label: tables.lists.title(node),
-        shapes: [...listShapes(input, drained, node), ...badgeShapes(input, node)],
-      }),
-    )
+  const listOf = (node: number, shown: TableInput): Group => ({
+    kind: 'list',
+    label: tables.lists.title(node),
+    shapes: [...listShapes(input, shown, node), ...badgeShapes(input, node)],
+  })
+  const lists = step.nodes.filter((node) => !ends.includes(node)).map((node) => listOf(node, drained))
+  const faded = { ...tables, readable: judgedMembers(input, step) }
+  const others = bystanders.map((node) => listOf(node, faded)).filter(({ shapes }) => shapes.length > 0)
+  const covers = [...labelBoxes, ...(exchange?.covers ?? [])]
   const arrows = [
     ...callShapes(input, step.earlier, 0.75 * width, 0.25),
     ...callShapes(input, calls, width, 1),
     ...callShapes(input, left > 0 ? [] : step.retries, width, 1).map(dashed),
   ]
   return {
-    covers: [...labelBoxes, ...(exchange?.covers ?? [])],
+    covers,
     groups: [
+      ...uncovered(others, covers),
       { kind: 'step arrows', label: null, shapes: arrows },
       ...lists,
       { kind: 'step labels', label: null, shapes: labels.flatMap(({ shapes }) => shapes) },
       ...(exchange?.groups ?? []),
     ],
   }
+}
+
+/** Returns the members about which the step's timeouts, or its messages about the focus member, change a belief. */
+function judgedMembers({ cluster }: SceneInput, { timeouts, nodes, changes }: ShownStep): number[] {
+  const { lists, focus, detectsFailures } = cluster
+  if (!lists || !detectsFailures) return []
+  const accusesFocus = nodes.some((node) => {
+    const [old, belief] = [changes(node, focus), lists.belief(node, focus)]
+    return old !== null && old.belief !== belief && isSuspectedOrFailed(belief)
+  })
+  const timedOut = timeouts.filter(({ observer, member }) => changes(observer, member))
+  return [...new Set([...timedOut.map(({ member }) => member), ...(accusesFocus ? [focus] : [])])]
+}
+
+/**
+ * Returns the nodes that have no part in the step, but show an entry for a member that it judges. These entries are
+ * not faded, because they show who disagrees, and why.
+ */
+export function bystandersOf(input: SceneInput, step: ShownStep): number[] {
+  const { cluster, level } = input
+  const shown = judgedMembers(input, step).filter((member) => level === 'table' || member === cluster.focus)
+  if (shown.length === 0) return []
+  // Beside bubbles, all that a node shows of its entry is the timer's bar.
+  const showsEntry = (node: number): boolean =>
+    input.speech
+      ? timerShapes(input, [node]).length > 0
+      : listBoxOf(input, node) !== null &&
+        shown.some((member) => cluster.lists?.belief(node, member) !== UNKNOWN)
+  return cluster.order.filter(
+    (node) => !step.nodes.includes(node) && cluster.state(node) === 'running' && showsEntry(node),
+  )
 }
 
 /** Makes an arrow dashed, to show a message that has been sent but has not arrived yet. */
@@ -154,9 +191,9 @@ const MAX_TIMER_DISTANCE = 3
  */
 function timerLabels(
   input: SceneInput,
-  { timeouts, before, nodes }: ShownStep,
+  { timeouts, before }: ShownStep,
   left: number,
-  others: readonly PlacedLabel[],
+  texts: readonly Box[],
 ): PlacedLabel[] {
   const { t, level, cluster } = input
   const lists = timeouts.length > 0 && (showsEntries(input) || input.speech) ? before().lists : null
@@ -169,7 +206,7 @@ function timerLabels(
   if (unshown.length === 0 || (unshown.length > MAX_LABELS && input.speech)) return []
   const scale = labelScale(input)
   const placed: PlacedLabel[] = []
-  const taken = [...others.map(({ box }) => box), ...listBoxesOf(input, nodes)]
+  const taken = [...texts]
   const bodies = withGap(input.positions, input.radius)
   for (const { observer, member, label } of unshown.length > MAX_LABELS ? unshown.slice(0, 1) : unshown) {
     const waiting = t.steps.waiting(member)

@@ -10,7 +10,16 @@ import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { eased } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { messageCard, type RowOutcome } from './message-card.ts'
-import { drawCard, drawTable, excerpt, fittingLines, lineY, type TableInput, tableFormat } from './table.ts'
+import {
+  drawCard,
+  drawTable,
+  excerpt,
+  fittingLines,
+  lineY,
+  mergingFormat,
+  type TableInput,
+  tableFormat,
+} from './table.ts'
 
 /** The message's card (`copy`) and the receiver's list, laid out together as one block. */
 export interface MergeBlock {
@@ -116,11 +125,13 @@ export function mergeBlockOf(
     return changes(flight.to, member) ? 2 : Number(isConcerned(member))
   })
   const hasMore = members.length < after.members.length
-  const format = tableFormat(
-    after,
-    members.length + Number(hasMore),
-    isCompact || compactScale !== undefined,
-    sizes?.table?.hasDetail,
+  const format = mergingFormat(
+    tableFormat(
+      after,
+      members.length + Number(hasMore),
+      isCompact || compactScale !== undefined,
+      sizes?.table?.hasDetail,
+    ),
   )
 
   const unshown = rows.filter(({ member }) => !members.includes(member)).length
@@ -151,7 +162,7 @@ export function mergeBlockOf(
         pen,
         { ...tablesAt(merged), note: hasTable ? '' : t.merge.at(flight.to) },
         flight.to,
-        { ...format, isMerging: true },
+        format,
         members,
       )
     },

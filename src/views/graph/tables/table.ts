@@ -14,6 +14,7 @@ import { MIN_TEXT_PX, type Pen } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
 import { type BeliefLabel, drawBeliefLabel, labelWidthOf } from '../../beliefs/label.ts'
 import { OVERDUE } from '../layout/links.ts'
+import { VEIL_OPACITY } from '../transitions.ts'
 import { entryLabel } from './entry-label.ts'
 
 /** The dimensions that a table shares with a card beside it, so that their rows align. */
@@ -90,8 +91,8 @@ export function tableFormat(
   const { gap, stateWidth: wanted, ...metrics } = isCompact ? COMPACT : FULL
   const [nameWidth, valueWidth, detailWidth] = table?.widths ?? [
     0.72 * metrics.textSize * nodeName(frame.nodes - 1).length + 5,
-    isCompact ? COMPACT_VALUE_WIDTH + (hasDetail ? ARROW_WIDTH : 0) : valueWidthOf(lists),
-    headings.detail === null || !hasDetail ? 0 : gap + detailWidthOf(isCompact),
+    isCompact ? COMPACT_VALUE_WIDTH : valueWidthOf(lists),
+    headings.detail === null || !hasDetail ? 0 : gap + DETAIL_WIDTH,
   ]
   const valueLeft = metrics.padding + nameWidth
   const valueRight = valueLeft + valueWidth
@@ -114,6 +115,12 @@ export function tableFormat(
     stateLeft,
     stateWidth,
   }
+}
+
+/** Returns the format during a merge. In a compact table, "old → new" reaches into the detail column, below its heading. */
+export function mergingFormat(format: TableFormat): TableFormat {
+  const extra = format.isCompact && format.detailRight > format.valueRight ? ARROW_WIDTH : 0
+  return { ...format, isMerging: true, valueRight: format.valueRight + extra }
 }
 
 /**
@@ -144,6 +151,8 @@ export interface TableInput {
   readonly note?: string
   /** Whether a row holds the update that is being followed. */
   marks?(observer: number, member: number): boolean
+  /** If set, the rows of all other members are faded. */
+  readonly readable?: readonly number[]
   /** Returns a line to write in place of the column headings, such as when the followed update arrived. */
   title?(observer: number): Title | null
 }
@@ -201,10 +210,12 @@ export function drawTable(
     const { text, ...style } = title
     pen.text(text, padding, y, { ...style, size: format.textSize, maxWidth: format.size.width - 2 * padding })
   } else if (isCompact) {
-    const end = format.size.width - padding - (input.note ? NOTE_WIDTH : 0)
+    const rowEnd = format.size.width - padding - (input.note ? NOTE_WIDTH : 0)
+    const hasDetail = format.detailRight > valueRight
+    const end = hasDetail ? format.detailRight - DETAIL_WIDTH - LABEL_GAP : rowEnd
     const width = pen.measure(value, MIN_TEXT_PX)
-    // Align the heading with its values. A wider heading extends to the right, so that it is not above the
-    // names.
+    // Align the heading with its values. A wider heading extends to the right if no other is there, so that it is
+    // not above the names.
     const start = Math.max(
       padding,
       Math.min(end - width, Math.max(valueRight - width, format.valueLeft - NAME_GAP)),
@@ -215,10 +226,9 @@ export function drawTable(
       anchor: 'start',
       maxWidth: end - start,
     })
-    if (format.hasDetail)
-      pen.text(detail ?? '', format.detailRight, y, { ...heading, size: MIN_TEXT_PX, maxWidth: DETAIL_WIDTH })
+    if (hasDetail) pen.text(detail ?? '', format.detailRight, y, { ...heading, size: MIN_TEXT_PX })
     // Only a column of bars gets a heading, shortened if necessary. A column of words needs none.
-    const freeWidth = end + padding / 2 - (start + used + LABEL_GAP)
+    const freeWidth = rowEnd + padding / 2 - (hasDetail ? format.detailRight : start + used) - LABEL_GAP
     const barHeading = [state, input.t.lists.timer].find(
       (text) => pen.measure(text, MIN_TEXT_PX) <= freeWidth,
     )
@@ -252,6 +262,8 @@ export function drawTable(
     }
     if (input.marks?.(observer, member))
       pen.rect(rowBox(format, y), { fill: 'follow', opacity: 0.14, ink: 'follow', line: 1.5, radius: 4 })
+    if (input.readable?.includes(member) === false)
+      pen.rect(fadeBox(format, y), { fill: 'panel', opacity: VEIL_OPACITY })
   }
   const hidden = rowsOf(lists, observer).length - members.length
   if (hidden > 0)
@@ -271,6 +283,11 @@ function changeStyle(old: MemberListRow, row: MemberListRow): Parameters<Pen['re
 
 function rowBox({ size, rowHeight }: TableFormat, y: number): Box {
   return { x: 3, y: y - rowHeight / 2 + 1, width: size.width - 6, height: rowHeight - 2 }
+}
+
+/** Returns the whole of a row inside the card's outline. */
+function fadeBox({ size, rowHeight }: TableFormat, y: number): Box {
+  return { x: 2, y: y - rowHeight / 2, width: size.width - 4, height: rowHeight }
 }
 
 /** Returns the box of a row's label, from `left` to the card's edge. */
