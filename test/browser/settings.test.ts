@@ -28,7 +28,9 @@ test('faults survive a settings change, and another size offers to repeat them',
   expect(nodes.map(({ truth }) => truth)).toEqual(['up', 'up', 'down', 'up', 'up', 'up'])
 })
 
-test('new settings show no notice, and Undo returns to the previous run', async ({ page }) => {
+test('new settings show no notice but of a timeout that followed them, and Undo returns to the previous run', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 9)
   await openSettings(page)
@@ -36,7 +38,7 @@ test('new settings show no notice, and Undo returns to the previous run', async 
   await page.getByRole('button', { name: 'Start new run' }).click()
   await expect(page.locator('.graph-node')).toHaveCount(5)
   await expect(page.locator('.position b'), 'it opens after the join').toHaveText(/^round [1-9]/)
-  await expect(page.locator('.toast')).toHaveCount(0)
+  await expect(page.locator('.toast')).toHaveText('Timeout: now 4.5 s, was 5 s.')
   await page.getByRole('button', { name: 'Undo: back to the previous run' }).click()
   await expect(page.locator('.graph-node')).toHaveCount(12)
   await expect.poll(async () => (await call(page, 'state')).round).toBe(9)
