@@ -90,7 +90,7 @@ for (const viewport of [
     await expect(caption).toContainText(`${observer} gets a new timestamp for ${member}`)
     await page.getByRole('slider', { name: 'Timeout', exact: true }).fill('2000')
     await guide.getByRole('button', { name: 'Kill n4 to measure it' }).click()
-    await expect(guide).toContainText('but slower detection. For n4 it took 1.9 s')
+    await expect(guide).toContainText('but detection slow. For n4 it took 1.9 s')
     await expect(page.locator('.first-lesson')).toHaveCount(0)
     if (viewport.width > 390) await expect(arrange).toBeVisible()
   })
