@@ -40,14 +40,14 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
   relays: (node) => `${nodeName(node)} 本轮刚刚收到。`,
 
   labels: {
-    after: (count) => [`${number(count)} 轮后`],
+    after: (count) => [`${number(count)} 轮收到`],
     wrote: (stamp) => ['写入', stamp],
     writes: ['由它写入'],
     started: '源头',
     source: (node) => `源头 ${nodeName(node)}`,
     reply: '应答',
     has: '已收到',
-    stopped: '不再传播',
+    stopped: '已停止传播',
     wasted: '双方均已知',
   },
   arrowKey: '箭头表示传播路径，粗线为本轮。',
