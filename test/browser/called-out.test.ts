@@ -64,3 +64,22 @@ test('the menu of faults gives the outcome away only outside a presentation', as
   await page.keyboard.press('x')
   await expect(menu).toContainText(outcome)
 })
+
+test('the result stays in view below long sentences, and a list of verdicts leaves room for it', async ({
+  page,
+}) => {
+  const params = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+  const clockAndKill = [
+    { at: 60, kind: 'offset', node: 2 },
+    { at: 100, kind: 'kill', node: 2 },
+  ]
+  for (const [topic, actions] of [
+    ['member', clockAndKill],
+    ['network', [{ at: 60, kind: 'partition', members: '2' }]],
+  ]) {
+    const link = { scenario: { nodes: 12, params, actions }, tick: 160, present: true, selected: 2, topic }
+    await openPage(page, `/?${topic}#run=${btoa(JSON.stringify(link))}`)
+    await expect(page.locator('.position')).toContainText('round 16')
+    await expect(page.locator('.trade-off .value')).toBeInViewport({ ratio: 1 })
+  }
+})

@@ -1,10 +1,13 @@
 /** The caption and the panel speak of every failure, and name the cause that is at work. */
+import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { readCluster } from '../../src/model/read.ts'
 import { ORIGINAL_SYSTEM } from '../../src/session/original-system.ts'
+import { isFailed } from '../../src/sim/core/members/belief.ts'
 import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
+import { MemberList } from '../../src/views/panel/member-list.tsx'
 import { drawGraph, textsOf } from '../support/graph.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { FIGURES, PROPERTIES } from '../support/page-text/failures.tsx'
@@ -271,4 +274,53 @@ describe('a rumour that has died out', () => {
   ])('and %s', async (_, action, isOver) => {
     expect((await captionAt(open([action], RUMOUR), 200)).includes('died out')).toBe(isOver)
   })
+})
+
+describe('false positives about other members', () => {
+  const wronglyDead = ({ frame: { nodes, beliefs } }) =>
+    range(nodes).filter((member) =>
+      range(nodes).some((observer) => isFailed(beliefs[observer * nodes + member])),
+    )
+
+  test.each([
+    ['a short timeout', 5, { ...params, tFailMs: 500 }, []],
+    ['heavy loss', 12, params, [{ at: 60, kind: 'loss', percent: 50 }]],
+  ])('are named or counted under %s', async (_, nodes, settings, actions) => {
+    const run = open(actions, { nodes, params: settings }, 0)
+    const seen = new Set()
+    for (let tick = 70; tick < 300; tick += 10) {
+      const caption = await captionAt(run, tick)
+      if (caption.includes('the cluster is split')) continue
+      const others = wronglyDead(run).filter((member) => member !== 0)
+      const who =
+        others.length > 2 ? `${others.length} \\w+ nodes` : others.map((one) => `n${one}`).join(' and ')
+      const end = wronglyDead(run).includes(0) ? ' too' : ''
+      if (others.length === 0) expect(caption).not.toContain('wrongly presumed')
+      else expect(caption).toMatch(new RegExp(`\\. ${who} (is|are) wrongly presumed dead${end}\\.$`))
+      seen.add(others.length)
+    }
+    expect(seen.size).toBeGreaterThan(2)
+  })
+})
+
+test('a resumed node that has taken its verdicts back is not said to hold them', async () => {
+  const run = open([{ at: 100, kind: 'freeze', node: 5, forTicks: 120 }], { nodes: 12 })
+  expect(await captionAt(run, 230)).toMatch(
+    /^On resuming, n5 briefly presumed 11 members dead, as its own list had aged\. n5 is running, but \d+ nodes? wrongly/,
+  )
+})
+
+test('a member list says when its time is that of a wrong clock', async () => {
+  const run = open([offset(-3000)])
+  await drawAt(run, 180)
+  const listOf = (observer) => plain(markupOf(<MemberList run={run} observer={observer} />, en))
+  expect(listOf(2)).toContain('its clock says 1.50 s')
+  expect(listOf(1)).toContain('believes at 4.50 s')
+})
+
+test('a resumed node that still holds its verdicts is said to', async () => {
+  const run = open([{ at: 100, kind: 'freeze', node: 4, forTicks: 400 }])
+  expect(await captionAt(run, 501)).toBe(
+    'When n4 resumed, it found 4 entries of its own list too old, and presumed those members dead.',
+  )
 })

@@ -110,7 +110,7 @@ test.each([
 })
 
 test.each([
-  [10, /^When n3 resumed, it found 4 entries of its own list too old/],
+  [10, /^On resuming, n3 briefly presumed 4 members dead, as its own list had aged\.$/],
   [2, /^n3 is at/],
 ])('the caption after a pause of %i rounds matches %s', async (rounds, caption) => {
   const run = await open('timestamps', { kind: 'freeze', node: 3 })

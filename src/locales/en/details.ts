@@ -43,6 +43,9 @@ export const enNode = ({ number, plural }: Format) => ({
   members: {
     held: (node: number): string => `${nodeName(node)}’s copy of n0’s rumour`,
     caption: (observer: number, time: string): string => `what ${nodeName(observer)} believes at ${time}`,
+    /** For a node whose clock is wrong. */
+    captionByClock: (observer: number, time: string): string =>
+      `what ${nodeName(observer)} believes; its clock says ${time}`,
     member: 'member',
     none: '–',
     follow: (member: number, stamp: string): string => `Follow ${nodeName(member)}’s ${stamp}`,

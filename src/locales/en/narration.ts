@@ -139,6 +139,13 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
         `${nodeName(node)} is down, and ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its entry.`,
       resumed: (node: number, expired: number): string =>
         `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and presumed ${plural(expired, 'that member', 'those members')} dead.`,
+      resumedBriefly: (node: number, expired: number): string =>
+        `On resuming, ${nodeName(node)} briefly presumed ${count(expired, 'member', 'members')} dead, as its own list had aged.`,
+      /** `isAlso` says that the focus member is presumed dead too. */
+      othersAccused(members: readonly number[], isAlso: boolean): string {
+        const who = named(members, isAlso ? 'other nodes' : 'running nodes')
+        return `${who} ${are(members.length)} wrongly presumed dead${isAlso ? ' too' : ''}.`
+      },
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
       left: (node: number, believers: number, others: number): string =>
         others === 0

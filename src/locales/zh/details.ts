@@ -41,6 +41,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
   members: {
     held: (node) => `${nodeName(node)} 持有的 n0 谣言`,
     caption: (observer, time) => `${nodeName(observer)} 在 ${time}时的判断`,
+    captionByClock: (observer, time) => `${nodeName(observer)} 的判断；其时钟显示 ${time}`,
     member: '成员',
     none: '–',
     follow: (member, stamp) => withSpaces`跟踪 ${nodeName(member)} 的${stamp}`,

@@ -91,6 +91,12 @@ export const zhNarration = ({
       removed: (node, removed, others) => `${nodeName(node)} 已宕机，${share(removed, others)}已将它移除。`,
       resumed: (node, expired) =>
         `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是判定这些成员失效。`,
+      resumedBriefly: (node, expired) =>
+        `${nodeName(node)} 恢复时列表已过期，曾短暂判定 ${number(expired)} 个成员失效。`,
+      othersAccused: (members, isAlso) =>
+        members.length > 2
+          ? `${isAlso ? '另有' : '有'} ${number(members.length)} 个运行中的节点被误判为失效。`
+          : `${list(members.map(nodeName))} ${isAlso ? '也' : ''}被误判为失效。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         others === 0

@@ -22,6 +22,7 @@ import { describeDelivery, describeSpread } from '../simulated/describe-spread.t
 import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
 import { stepCaption } from '../traced/step-caption.ts'
+import { presumedDeadBesides, presumesAnyDead } from './accusations.ts'
 import { countExpiredOnResume, type Facts, type Recordings } from './facts.ts'
 import { areDetectedAtOnce, undetectableIn } from './failures.ts'
 import { describeCut } from './harmless.ts'
@@ -146,9 +147,12 @@ const RULES = [
   }),
 
   // What a pause or a partition has left behind
-  rule('member-resumed', 'trace', ({ run, topic, isSplit }, t) => {
+  rule('member-resumed', 'trace', ({ run, topic, isSplit, counts }, t, rest) => {
     const expired = isSplit() || topic.kind === 'network' ? 0 : countExpiredOnResume(run, topic.member)
-    return expired > 0 && t.narration.resumed(topic.member, expired)
+    if (expired === 0) return null
+    if (presumesAnyDead(run, topic.member)) return t.narration.resumed(topic.member, expired)
+    const takenBack = t.narration.resumedBriefly(topic.member, expired)
+    return counts.detected > 0 ? join(t, takenBack, rest()) : takenBack
   }),
   rule('sides-reunited', 'trace', ({ healing }, t) => {
     const sides = healing()
@@ -228,6 +232,12 @@ const RULES = [
       noticed: counts.detected,
       observers: countAware(counts),
     })
+  }),
+  // The picture keeps to one member, so the mistakes about the rest would go unnoticed.
+  rule('others-accused', 'trace', ({ run, counts }, t, rest) => {
+    const accused = presumedDeadBesides(run, counts.node)
+    const isAlso = counts.detected > counts.suspicious
+    return accused.length > 0 && join(t, rest(), t.narration.othersAccused(accused, isAlso))
   }),
   rule('member-accused', 'simulated', ({ counts }, t) => {
     const { node, detected, suspicious } = counts

@@ -89,7 +89,7 @@ export function isSeedNode(run: Run, node: number, t: Messages): boolean {
   return founders.slice(0, scenario.params.seeds).includes(node) && usesSeeds(run, t)
 }
 
-/** Returns the seeds of the nodes that have nobody else to call: those that are joining, or have nobody left. */
+/** Returns the seed nodes that someone relies on, because it is joining or has nobody left to call. */
 export function neededSeeds(run: Run, t: Messages): number[] {
   const { frame } = run
   const isAlone = (node: number): boolean => {
@@ -103,7 +103,6 @@ export function neededSeeds(run: Run, t: Messages): number[] {
     )
   }
   const alone = [...frame.up.keys()].filter((node) => isRunning(frame, node) && isAlone(node))
-  return alone.length > 0 && usesSeeds(run, t)
-    ? alone.flatMap((node) => startingSeeds(run, node, frame.tick))
-    : []
+  const seeds = new Set(alone.flatMap((node) => startingSeeds(run, node, frame.tick)))
+  return [...seeds].filter((seed) => isSeedNode(run, seed, t))
 }

@@ -6,6 +6,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import { importantFirst } from '../../model/lists/row-order.ts'
 import { describeStamp } from '../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../model/read-lists.ts'
+import { skewMsAt } from '../../model/simulated/clock-skew.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
@@ -36,15 +37,14 @@ export function MemberList({ run, observer, isUnseen }: Props) {
   const ordered = isRanked ? importantFirst(all, (member) => lists.belief(observer, member), focus) : all
   const [members, more] = useFirstRows(run, ordered, isRanked && !isUnseen)
   if (list === null) return <p className="note">{t.later.loading}</p>
+  const caption = skewMsAt(run, observer, frame.tick) === 0 ? t.members.caption : t.members.captionByClock
   return (
     <>
       {list.summary && <p className="note figure">{list.summary}</p>}
       {/* To a screen reader, a new table is one change, and a patched one is several for each row. */}
       <table className="member-list" key={isUnseen ? `${observer} ${frame.tick}` : undefined}>
         <caption>
-          <Names>
-            {t.members.caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
-          </Names>
+          <Names>{caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}</Names>
         </caption>
         <EntryHeadings first={t.members.member} headings={lists.headings} />
         <tbody>
