@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       form: { kind: 'choice', choices: 3 },
       answer({ trace }, tick) {
         const { undetected, firstMistake } = detectorPropertiesAt(trace, tick)
-        return [firstMistake ? 1 : undetected ? 0 : 2]
+        return [firstMistake ? 1 : undetected.length > 0 ? 0 : 2]
       },
       claim: { minPercent: 100, holds: ([lost]) => lost === 1 },
     },
