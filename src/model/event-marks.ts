@@ -35,21 +35,21 @@ export interface TimelineMark {
 export const FALSE_POSITIVE_RANK = 4
 
 /**
- * Returns at most one mark per line of the event log. Nodes that go down together share a mark. Convergence
- * after mere false positives gets none, because a check mark would present it as a success.
+ * Returns at most one mark per line of the event log. Nodes that go down together share a mark, and so do
+ * their detections. Convergence after mere false positives gets none, because a check mark would present it as a success.
  */
 export function timelineMarks(
   events: readonly ClusterEvent[],
   t: Messages,
   timeBase: TimeBase,
 ): TimelineMark[] {
-  const ended = new Map<string, number>()
-  for (const item of events)
-    if (item.kind === 'down') ended.set(endKey(item), (ended.get(endKey(item)) ?? 0) + 1)
+  const counts = new Map<string | null, number>()
+  for (const key of events.map(sharedKey)) counts.set(key, (counts.get(key) ?? 0) + 1)
   return groupEvents(events).flatMap(([first, ...more], i) => {
-    // Nodes that go down in the same tick for the same reason share one mark, attached to the first event.
-    const together = first.kind === 'down' ? (ended.get(endKey(first)) ?? 0) : 1
-    if (first.kind === 'down') ended.delete(endKey(first))
+    // A shared mark is attached to the first of its events.
+    const key = sharedKey(first)
+    const together = key === null ? 1 : (counts.get(key) ?? 0)
+    counts.delete(key)
     if (together === 0) return []
     const content =
       revivalMark([first, ...more], t) ??
@@ -58,8 +58,13 @@ export function timelineMarks(
   })
 }
 
-const endKey = ({ tick, reason }: { readonly tick: number; readonly reason: number }): string =>
-  `${tick} ${reason}`
+/** Events with the same key share a mark; null if the event has its own. */
+function sharedKey(item: LogEvent): string | null {
+  if (item.kind === 'down') return `down ${item.tick} ${item.reason}`
+  return item.kind === 'all-noticed' && !item.isOnlyPaused && !isSuspicion(item)
+    ? `detected ${item.tick}`
+    : null
+}
 
 /**
  * Whether an `all-noticed` event is only a suspicion: no node believes the member alive, but some or all of
@@ -113,7 +118,12 @@ function eventMark(item: LogEvent, t: Messages, together: number, timeBase: Time
         return { look: 'alarm', icon: 'alarm', text: transport.presumedDead.one(item.node), rank }
       const text = transport.allNoticed(item.node, item.to === null ? null : beliefName(item.to))
       if (isSuspicion(item)) return { look: 'suspicion', icon: 'eye', text, rank }
-      return { look: 'ok', icon: 'check', text, rank }
+      return {
+        look: 'ok',
+        icon: 'check',
+        text: together > 1 ? transport.allNoticedMany(together) : text,
+        rank,
+      }
     }
     case 'first-noticed':
     case 'declared': {

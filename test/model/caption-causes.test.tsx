@@ -324,3 +324,10 @@ test('a resumed node that still holds its verdicts is said to', async () => {
     'When n4 resumed, it found 4 entries of its own list too old, and presumed those members dead.',
   )
 })
+
+test('the wrong clock of one of two victims is named, whichever was killed last', async () => {
+  const run = open([offset(6000), ...kills(130, 2, 3)])
+  expect(await captionAt(run, 230)).toBe(
+    'n2 and n3 are down, but 3 nodes still list n2 as alive. n2’s clock was 6 s ahead, so its timestamp expires late.',
+  )
+})

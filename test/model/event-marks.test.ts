@@ -37,6 +37,18 @@ describe('marks on the timeline', () => {
     ])
   })
 
+  test('count the crashes that are detected together', () => {
+    const actions = [50, 50, 90].map((at, node) => ({ at, kind: 'kill', node: node + 3 }))
+    const scenario = scenarioOf({ nodes: 6, params: { exchange: 'push-pull', tFailMs: 2000 }, actions })
+    const events = clusterEventsOf(traceOf(scenario, play(scenario, 20))).filter(
+      ({ kind }) => kind === 'all-noticed',
+    )
+    expect(timelineMarks(events, en, scenario.params).map(({ text }) => text)).toEqual([
+      'all presume 2 nodes dead',
+      'all presume n5 dead',
+    ])
+  })
+
   test('keep a count of accused nodes for the tooltip', () => {
     const scenario = scenarioOf({ nodes: 6, actions: [{ at: 60, kind: 'partition', members: '0-2' }] })
     const events = clusterEventsOf(traceOf(scenario, play(scenario, 40))).filter(

@@ -180,6 +180,8 @@ const SCENES = [
   ['a crash with a clock that is ahead', 140, { actions: [offset(40, 3, 6000), kill(80)] }, 7],
   ['its detection', 400, { actions: [offset(40, 3, 6000), kill(80)] }, 7],
   ['a crash with a clock that is behind', 140, { actions: [offset(20, 3, -500), kill(80)] }, 7],
+  ['a crash after the clock was set back', 140, { actions: [offset(60, 3, -3000), kill(80)] }, 7],
+  ['clocks that are equally wrong', 100, { actions: [offset(0, 7, 500), offset(0, 3, 500), kill(80)] }, 7],
   ['an observer whose clock is ahead', 81, { actions: [offset(80, 7, 6000)] }, 7, 3],
   ['two wrong clocks', 100, { actions: [offset(0, 7, -300), offset(0, 3, 500), kill(80)] }, 7],
   [

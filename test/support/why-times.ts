@@ -104,8 +104,10 @@ export function checkTimes({ run, observer, member, causes, acts, entryAt, fligh
       !schedule.scenario.code &&
       / old|future|Unless a newer/.test(text)
     ) {
-      const isWrong = (node, at) => at !== undefined && wallMs(node, at) !== trueMs(at)
-      const wrong = [isWrong(member, wrote?.tick) ? member : [], isWrong(judge, tick) ? judge : []].flat()
+      const errorOf = (node, at) => (at === undefined ? 0 : wallMs(node, at) - trueMs(at))
+      const errors = [errorOf(member, wrote?.tick), errorOf(judge, tick)]
+      // Equal errors leave the age as it is.
+      const wrong = errors[0] === errors[1] ? [] : [member, judge].filter((_, at) => errors[at] !== 0)
       expect(named, `the wrong clocks are named: ${text}`).toEqual(wrong)
     }
     rule(`(?:was|That is) over ${SECONDS}`, (seconds) => {

@@ -253,7 +253,7 @@ function listenToClicker(session: LessonSession): () => void {
     event.preventDefault()
     event.stopPropagation()
     const { inClass, phase, question, guesses } = session.get()
-    session.setInClass(true)
+    if (step > 0) session.setInClass(true)
     // A student may have meant to scroll. Before their prediction is run as a vote, the card says that it would be.
     if (step > 0 && !inClass && phase === 'ask' && guesses[question]) return
     if (step > 0) session.next()

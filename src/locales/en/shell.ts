@@ -98,6 +98,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
         if (belief === null) return `none believes ${nodeName(node)} alive`
         return `all presume ${nodeName(node)} dead`
       },
+      allNoticedMany: (count: number): string => `all presume ${nodes(count)} dead`,
       suspected: {
         one: (node: number): string => `${nodeName(node)} suspected`,
         many: (count: number): string => `${nodes(count)} suspected`,

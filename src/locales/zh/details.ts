@@ -9,7 +9,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     actions: (node) => `对 ${nodeName(node)} 的操作`,
     more: '更多',
     details: '详细信息',
-    seed: '种子',
+    seed: '种子节点',
     seeds: (names) => `启动时已知地址的种子节点：${names}。`,
     worker: {
       own: (name) => `运行期间，它独占一个名为“${name}”的 Web Worker。`,

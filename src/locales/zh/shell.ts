@@ -89,6 +89,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
       if (belief === null) return `无节点认为 ${nodeName(node)} 存活`
       return `全体判定 ${nodeName(node)} 失效`
     },
+    allNoticedMany: (count) => `全体判定 ${number(count)} 个节点失效`,
     suspected: {
       one: (node) => `${nodeName(node)} 被怀疑`,
       many: (count) => `${number(count)} 个节点被怀疑`,

@@ -10,6 +10,7 @@ import type { MemberLists } from '../lists/member-lists.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
 import { skewMsAt } from '../simulated/clock-skew.ts'
 import { actualSides } from '../simulated/sides.ts'
+import { stoppedIn } from './failures.ts'
 
 interface Source {
   readonly run: Run
@@ -100,11 +101,27 @@ function peersOf(run: Run, node: number): number[] {
   )
 }
 
+/** Returns the focus member's former clock error or, if it is one of several that have stopped, another's. */
+export function readFormerSkew(
+  source: Source,
+  focus: number,
+): { readonly node: number; readonly aheadMs: number } | null {
+  const { frame, samples } = source.run
+  const { down, paused } = stoppedIn(frame, focus)
+  const stopped = [...down, ...paused]
+  // A large cluster records only the beliefs about its focus member.
+  for (const node of stopped.includes(focus) && !samples ? [focus, ...stopped] : [focus]) {
+    const aheadMs = formerSkewOf(source, node)
+    if (aheadMs !== null) return { node, aheadMs }
+  }
+  return null
+}
+
 /**
  * Returns by how much a member's clock was ahead when it wrote its last timestamp, if the member has stopped or its
  * clock has been set right since. Null if that timestamp is right.
  */
-export function formerSkewOf({ run, lists }: Source, member: number): number | null {
+function formerSkewOf({ run, lists }: Source, member: number): number | null {
   const { frame, schedule, protocol } = run
   const hasClockFault = schedule.activeFaults.some(
     ({ fault, action }) => fault.category === 'clock' && fault.node(action) === member,

@@ -27,7 +27,7 @@ import { actualSides } from '../simulated/sides.ts'
 import { readPlan } from '../traced/chosen-calls.ts'
 import type { StepReading } from '../traced/step.ts'
 import { createOutOfDateCheck, createVerdictCheck } from '../verdicts.ts'
-import { formerSkewOf, readWrongClock } from './clocks.ts'
+import { readFormerSkew, readWrongClock } from './clocks.ts'
 import { readFailures } from './failures.ts'
 import { readHealing } from './partition.ts'
 import { readStranded } from './stranded.ts'
@@ -92,7 +92,7 @@ function readCommon(source: Source, counts: DetectionCounts, t: Messages) {
   const sizes = once(() => sideSizes(actualSides(run)))
   const isSplit = (): boolean => sizes().length > 1
   // The caption has room for only one cause. Each of these is null if an earlier one, or a split, applies.
-  const formerSkew = once(() => (isSplit() ? null : formerSkewOf(source, counts.node)))
+  const formerSkew = once(() => (isSplit() ? null : readFormerSkew(source, counts.node)))
   const wrongClock = once(() => (isSplit() || formerSkew() ? null : readWrongClock(source, counts.node)))
   const hasClockOrSplit = (): boolean => Boolean(isSplit() || formerSkew() || wrongClock())
   const stranded = once(() => (hasClockOrSplit() ? null : readStranded(run, counts, t)))

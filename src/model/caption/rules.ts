@@ -14,7 +14,7 @@ import { explicitMember } from '../../session/topic/topic-reducer.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { countAware } from '../../sim/trace/queries/detection.ts'
+import { countAware, detectionCountsOf } from '../../sim/trace/queries/detection.ts'
 import type { Caption } from '../cluster.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeFailedSearch } from '../simulated/current-step.ts'
@@ -116,12 +116,11 @@ const RULES = [
   }),
 
   // A wrong clock
-  rule('clock-was-wrong', 'simulated', ({ counts, formerSkew }, t, rest) => {
-    const aheadMs = formerSkew()
-    return (
-      aheadMs !== null &&
-      join(t, rest(), t.narration.formerClock(counts.node, aheadMs, counts.believers === 0))
-    )
+  rule('clock-was-wrong', 'simulated', ({ run, counts, formerSkew }, t, rest) => {
+    const skew = formerSkew()
+    if (!skew) return null
+    const { believers } = skew.node === counts.node ? counts : detectionCountsOf(run.frame, skew.node)
+    return join(t, rest(), t.narration.formerClock(skew.node, skew.aheadMs, believers === 0))
   }),
   rule('clock-wrong', 'simulated', ({ run, counts, topic, wrongClock }, t, rest) => {
     const clock = wrongClock()

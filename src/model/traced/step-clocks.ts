@@ -4,10 +4,9 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
-import { entriesAt } from '../../sim/trace/queries/entry-history.ts'
 import { truthDuring } from '../../sim/trace/queries/outages.ts'
 import type { Measurement } from '../presenters/presenter.ts'
-import { skewMsAt } from '../simulated/clock-skew.ts'
+import { skewMsAt, skewMsOfStamp } from '../simulated/clock-skew.ts'
 
 type Moment = Pick<Happening, 'node' | 'tick'>
 
@@ -46,7 +45,7 @@ function describeAge(
   { member, stamp }: Extract<Measurement, { stamp: number }>,
 ): ClockSentence | undefined {
   const observerMs = skewMsAt(run, node, tick)
-  const memberMs = skewBehind(run, member, stamp, tick)
+  const memberMs = skewMsOfStamp(run, member, stamp, tick)
   if (observerMs === memberMs) return undefined
   const describe = (owner: number, ms: number): string[] => {
     const isPast = ms !== skewMsAt(run, owner, tick) || truthDuring(run.trace, owner, tick) === 'down'
@@ -64,24 +63,4 @@ function describeAge(
     ),
     cause: skews.join(),
   }
-}
-
-/**
- * Returns how far ahead a member's clock was when it wrote a timestamp. A node never lowers its own timestamp, so a
- * clock that was set back counts too, if it kept the member from writing the next one.
- */
-function skewBehind(run: Run, member: number, stamp: number, tick: number): number {
-  const { trace, schedule } = run
-  let entry = entriesAt(trace, member, tick + 1)[member] ?? null
-  while (entry && entry.stamp !== stamp) entry = entry.previous
-  // The member never held this timestamp, as after a flipped bit.
-  if (entry === null) return 0
-  const { heardTick: writtenTick } = entry
-  const nextTick = writtenTick + trace.ticksPerRound
-  const isHeldBack =
-    nextTick <= tick &&
-    truthDuring(trace, member, nextTick) === 'up' &&
-    schedule.clockOf(member).at(nextTick) <= stamp &&
-    skewMsAt(run, member, nextTick) < 0
-  return skewMsAt(run, member, isHeldBack ? nextTick : writtenTick)
 }

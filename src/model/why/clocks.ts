@@ -32,11 +32,13 @@ export function describeSkewedAge(
   { why, format }: Messages,
 ): string | null {
   const nowMs = run.schedule.clockOf(observer).at(tick)
-  const clocks = [
+  const errors = [
     { node: member, aheadMs: writtenTick === null ? 0 : skewMsAt(run, member, writtenTick) },
     { node: observer, aheadMs: skewMsAt(run, observer, tick) },
-  ].filter(({ aheadMs }) => aheadMs !== 0)
-  if (clocks.length === 0) return null
+  ]
+  // An age is the difference of two clocks, so equal errors cancel out.
+  if (errors.every(({ aheadMs }) => aheadMs === errors[0]?.aheadMs)) return null
+  const clocks = errors.filter(({ aheadMs }) => aheadMs !== 0)
   const [later, earlier] = [Math.max(nowMs, stamp), Math.min(nowMs, stamp)]
   const operand = (ms: number): string =>
     ms < 0 ? `(${format.number(ms / 1000)})` : format.number(ms / 1000)

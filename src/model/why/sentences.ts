@@ -10,6 +10,7 @@ import type { Hop, NumberedHop } from '../cluster.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { isTimestamp, stampName } from '../presenters/stamps.ts'
+import { skewMsAt, skewMsOfStamp } from '../simulated/clock-skew.ts'
 import type { Cause, Question } from './cause.ts'
 import { describeSkewedAge, driftOf } from './clocks.ts'
 import { causesOf, watches } from './path.ts'
@@ -156,8 +157,14 @@ function describeStop(
   if (!written || written.writtenTick >= tick) return stop
   const age =
     describeSkewedAge(run, written, { observer, tick, tense: 'past' }, t) ??
-    why.age(format.exactSeconds(clockAt(tick, timeBase) - written.stamp))
-  return stop + t.steps.space + why.end(age)
+    why.age(format.exactSeconds(run.schedule.clockOf(observer).at(tick) - written.stamp))
+  const aheadMs = skewMsAt(run, member, tick)
+  const isHeldBack =
+    aheadMs < 0 &&
+    skewMsOfStamp(run, member, written.stamp, tick - 1) < skewMsAt(run, member, written.writtenTick)
+  return [stop, isHeldBack && why.heldBack({ node: member, aheadMs }), why.end(age)]
+    .filter(Boolean)
+    .join(t.steps.space)
 }
 
 /** Says that one of two running nodes cannot find the other, if the observer does not list the member as alive. */

@@ -135,8 +135,11 @@ export function marksByWitness(
   run: Run,
   { ends, happened, transport, views }: Messages,
 ): ReadonlySet<string> {
+  const facts = pageFactsOf(witness, run)
+  const isDetection = (fact: Fact): boolean =>
+    fact.what === 'all-noticed' && ![SUSPECT, null].includes(fact.to ?? null) && !isOnlyPaused(witness, fact)
   return new Set(
-    groupsOf(pageFactsOf(witness, run)).map((group) => {
+    groupsOf(facts).map((group) => {
       const [{ what, tick, node = -1, observer = -1, to = null, reason }] = group as [Fact]
       if (what.startsWith('revived'))
         return `${tick}: ${happened.entryBack(new Set(group.map((fact) => fact.node)).size, node)}`
@@ -163,7 +166,10 @@ export function marksByWitness(
         frozen: () => transport.froze(node),
         up: () => (isJoin(witness, group[0] as Fact) ? happened.firstStart(node) : transport.restarted(node)),
         resumed: () => transport.resumed(node),
-        'all-noticed': byAll,
+        'all-noticed'() {
+          const { length } = facts.filter((one) => one.tick === tick && isDetection(one))
+          return length > 1 && isDetection(group[0] as Fact) ? transport.allNoticedMany(length) : byAll()
+        },
         'all-declared': byAll,
       }
       const noticed = (): string => {
