@@ -44,6 +44,12 @@ const UNKNOWN = '\0'
 const JOINED = String.raw`${UNKNOWN}[^${GAP}]*?(?=[,;:')\]}\\]{0,8}(?:[${GAP}]|$)|\]\[)`
 const HIDDEN = new RegExp(`${JOINED}(?: ${JOINED})*`, 'g')
 
+/** An escape, or any other character. Outside JSON, `\t` may also begin a folder's name or lie inside a password. */
+const PIECE = /\\u[\da-fA-F]{4}|\\(?=(?<word>[ntr][a-z]{1,30}))[ntr]|\\[\\ntr]|[\s\S]/g
+const JSON_RECORD = /\{\s*"[^"]{1,100}"\s*:/
+/** Separates words, but unlike a gap it joins what follows to an unknown word. */
+const DOUBTFUL_GAP = '|'
+
 /** Where `OutOfMemoryError`, `GCInspector`, `serf.lan` and `dispatcher-3` divide. */
 const JOINT = /[._-]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z\d])(?=[A-Z][a-z]{2})/
 const MAX_CACHED_WORDS = 100_000
@@ -63,13 +69,43 @@ export function createRedactor(names: Iterable<string>): (line: string) => strin
     if (word === undefined) return token
     const known = cache.get(word) ?? isKnown(word)
     if (cache.size < MAX_CACHED_WORDS) cache.set(word, known)
-    return known ? word : UNKNOWN
+    return known ? word : UNKNOWN.repeat(word.length)
   }
 
   return (line) => {
-    const marked = line.replace(TOKEN, shown)
+    const hasEscapes = line.includes('\\')
+    const isJson = hasEscapes && JSON_RECORD.test(line)
+    const pieces = hasEscapes ? piecesOf(line, isJson) : null
+    const plain = pieces?.map((piece) => characterOf(piece, isJson)).join('') ?? line
+    const marked = plain.replace(TOKEN, shown)
     if (!marked.includes(UNKNOWN)) return line
-    const text = marked.replace(HIDDEN, MASK)
+    const text = pieces ? maskedPieces(pieces, marked) : marked.replace(HIDDEN, MASK)
     return line.endsWith('…') && !text.endsWith('…') ? `${text}…` : text
   }
+}
+
+/** Divides a line into escapes and single characters. Outside JSON, `C:\network` has no escape. */
+function piecesOf(line: string, isJson: boolean): string[] {
+  return [...line.matchAll(PIECE)].flatMap(({ 0: piece, groups }) =>
+    !isJson && groups?.word && isCommonWord(groups.word) ? [...piece] : piece,
+  )
+}
+
+/** An escaped `&` is still part of its word, since a password may have one. */
+function characterOf(piece: string, isJson: boolean): string {
+  if (piece.length === 1 || piece === '\\\\') return piece.charAt(0)
+  if (piece[1] === 'u') return String.fromCharCode(Number.parseInt(piece.slice(2), 16))
+  return isJson ? ' ' : DOUBTFUL_GAP
+}
+
+/** Masks the pieces that are hidden in `marked`, which has one character for each. The others stay as they were written. */
+function maskedPieces(pieces: readonly string[], marked: string): string {
+  const shown = [...pieces]
+  for (const { 0: hidden, index } of marked.matchAll(HIDDEN)) {
+    // The letter of a doubtful escape may be the first of the unknown word.
+    if (marked[index - 1] === DOUBTFUL_GAP && pieces[index - 1] !== DOUBTFUL_GAP) shown[index - 1] = '\\'
+    shown.fill('', index, index + hidden.length)
+    shown[index] = MASK
+  }
+  return shown.join('')
 }
