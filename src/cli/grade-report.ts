@@ -149,6 +149,8 @@ function remedyFor(limit: Limit, timeout: number): string {
     return "Mark that work yourself, or save the script in it as a .js file beside it, and grade again. If it is no student's work, move it out of the folder."
   if (limit === 'unchanged template')
     return "A template is not the student's work, and may be the wrong file. Ask for their script, or enter 0 yourself."
+  if (limit === 'unclear author')
+    return 'Where the author is unclear, the Reason column names the scripts and says what to do.'
   if (limit === 'unopened archive') return 'Replace each archive with the files in it, and grade again.'
   return 'To give each script more memory, lower --jobs.'
 }

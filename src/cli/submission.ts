@@ -24,12 +24,13 @@ const REPORT_NAME = /\.(md|tex|rtf|html?)$/i
 /** The start of a web page, a PDF file, rich text or an address, whatever the file is called. */
 const OTHER_FORMAT = /^\s*(<|%PDF|\{\\rtf|https?:|git@)/
 
-/** What kept us from seeing whether a file has a script. */
+/** What kept us from seeing whether a file has a script, or whose it is. */
 export const OBSTACLES = [
   'unreadable file',
   'unopened archive',
   'unclear online text',
   'no readable script',
+  'unclear author',
 ] as const
 export type Obstacle = (typeof OBSTACLES)[number]
 

@@ -93,14 +93,9 @@ test('a lost process leaves its script, its copies and a link to it without mark
 })
 
 slowTest.each([
-  ['another has passed every test', { 'ada/v1.js': DIES, 'ada/v2.js': PASSES }, '9', 0],
-  ['only a template has passed every test', { 'ada/example.js': STARTER_SCRIPT, 'ada/b.js': DIES }, '', 1],
-  [
-    'it is in a zip file beside a draft',
-    { 'ada/draft.js': DRAFT, 'ada/b.zip': zipOf({ 'b.js': DIES }) },
-    '',
-    1,
-  ],
+  ['another has passed every test', { 'ada/a.js': DIES, 'ada/b.js': PASSES }, '9', 0],
+  ['only a template has passed every test', { 'ada/a.js': STARTER_SCRIPT, 'ada/b.js': DIES }, '', 1],
+  ['it is in a zip file beside a draft', { 'ada/a.js': DRAFT, 'ada/b.zip': zipOf({ 'b.js': DIES }) }, '', 1],
 ])('one of several files is not graded, and %s', async (_, files, mark, exitCode) => {
   const { stdout, code } = await gradebookOf({ ...files, 'bob/g.js': `${PASSES}!` })
   expect([marksIn(stdout).ada[0], code]).toEqual([mark, exitCode])

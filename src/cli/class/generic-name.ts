@@ -8,7 +8,10 @@ const WHOLE_NAME =
 const BACKUP_OR_HANDOUT = /(handout|backup)s?/i
 /** The end of `gossip-v2` or `gossip_old`. */
 const VERSION = /(?<=.)([ _.-]+(draft|final|old|new|v|version|copy)[ _-]?\d{0,2})+$/i
-const ATTEMPT = /^(submission|attempt)[ _-]?\d\d?$/i
+/** The end of `swim2` or `swim (1)`, but not of `s01` or `student2`, which tell people apart. */
+const VERSION_NUMBER = /(?<=\p{L})(?<!student|group|team)(?:[ _-]?\d| ?\(\d\d?\))$/iu
+/** The folders of a project. */
+const PROJECT_PART = /^(dist|build|out|lib|tests?|specs?)$/i
 /** What anyone may call a piece of work, in any combination. */
 const WORK_WORDS =
   /lab|gossip|protocol|script|solution|submission|attempt|main|index|example|template|report|notes?|readme|licen[cs]e|package/gi
@@ -33,13 +36,14 @@ export function isWhollyGeneric(name: string): boolean {
 
 /** Returns what a name without an extension has in common with its versions. */
 export function withoutVersion(stem: string): string {
-  return stem.replace(VERSION, '').replace(ATTEMPT, '$1').toLowerCase()
+  return stem.replace(VERSION, '').replace(VERSION_NUMBER, '').toLowerCase()
 }
 
 /** Whether a name may be a person's or a student number, unlike `lab3` or `gossip-report`. */
 export function mayNamePerson(name: string): boolean {
   const rest = name.replace(WORK_WORDS, '')
-  return !isWhollyGeneric(name) && (rest === name || /\p{L}|\d{3}/u.test(rest))
+  if (isWhollyGeneric(name) || PROJECT_PART.test(name)) return false
+  return rest === name || /\p{L}|\d{3}/u.test(rest)
 }
 
 /** Whether handouts are named after several people, like `ada-handout.zip` and `bob-handout.zip`. */

@@ -215,7 +215,7 @@ function sectionsAmong(
  * Whether the layout is like `A/ada/`, `A/bob/` and `B/cy/`: the folders keep their scripts in further folders, at least
  * half of them in several, and those all have different names, unlike `src` or `part1` and `part2`.
  */
-function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
+export function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
   const isWork = (node: TreeNode): boolean => isZip(node) || hasScriptName(node.name)
   const sections: string[][] = []
   let hasDownload = false

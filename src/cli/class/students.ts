@@ -1,22 +1,23 @@
-/** Divides the `grade` command's arguments among students, or stops if two students might share a mark. */
-import { existsSync } from 'node:fs'
+/** Divides the `grade` command's arguments among students. */
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join, sep } from 'node:path'
 import { hasScriptName } from '../../formats/script-file.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
+import { groupBy } from '../../sim/core/lists.ts'
 import type { Context } from '../context.ts'
-import { CliError } from '../errors.ts'
 import { readBytes } from '../input.ts'
 import { distinctPaths, expandPatterns, isWithin, pathKey, prefixOf } from '../paths.ts'
-import { holdsScript, type Submission, submissionOf } from '../submission.ts'
-import { mayBeSeveralPeoples } from './authors.ts'
+import { holdsScript, PROTOCOL_NAMES, type Submission, submissionOf } from '../submission.ts'
+import { attemptsAmong, personalNamesIn, rivalsAmong } from './authors.ts'
 import { withoutNeedlessExtras } from './extras.ts'
-import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
+import { isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
 import { genericWordIn } from './generic-name.ts'
 import { cannotBeOpened, type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
 import {
   hasSeveralStudents,
   type Item,
   isClone,
+  isDividedIntoSections,
   itemsOf,
   type OnNote,
   type Owner,
@@ -49,7 +50,12 @@ interface OrderedItem extends Item {
   readonly position: number
 }
 
-const MAX_LISTED_FILES = 4
+interface Argument {
+  readonly root: TreeNode
+  /** Whose it is, if it is one student's. */
+  readonly owner: Owner
+  readonly items: Item[]
+}
 
 interface HandIn {
   readonly owner: Owner
@@ -58,7 +64,6 @@ interface HandIn {
 
 /**
  * Returns each student once, in the order of the arguments. Files that get no row are named on standard error.
- * @throws a `CliError` if one student's files may be several students'.
  */
 export async function findStudents(args: readonly string[], context: Context): Promise<Student[]> {
   const onNote: OnNote = (note) => context.stderr(`${showControls(note)}\n`)
@@ -80,18 +85,20 @@ export async function findStudents(args: readonly string[], context: Context): P
     handIns.set(owner.key, handIn)
   }
   const students: Student[] = []
-  const mixed: (readonly string[])[] = []
   for (const handIn of handIns.values()) {
-    const { submissions, unread, otherWork } = await filesOf(handIn, roots, context, onSkip)
+    const files = await filesOf(handIn, roots, context, onSkip)
     const { key, isLate, ...owner } = handIn.owner
     const isExtra = handIn.items.every((item) => !item.owner && item.extraOwner)
-    const paths = isExtra ? [] : mixedFilesOf(handIn, submissions, handIns.size === 1)
-    if (paths.length > 0) mixed.push(paths)
+    const doubt = isExtra ? null : doubtAbout(handIn, files.submissions)
     const isFromDownload =
       owner.platform !== undefined && !handIn.items.some(({ node }) => roots.includes(node))
-    students.push({ ...owner, isExtra, isFromDownload, submissions, unread, otherWork })
+    students.push({
+      ...owner,
+      isExtra,
+      isFromDownload,
+      ...(doubt ? { submissions: [doubt], unread: [] } : files),
+    })
   }
-  if (mixed.length > 0) throw new CliError(describeMixed(mixed, students.length === 1))
   return students
 }
 
@@ -159,25 +166,81 @@ async function readNamedFile(path: string, context: Context): Promise<FoundSubmi
 function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote): Item[] {
   // A lone folder or zip file with a name like Canvas's may be the whole class.
   const identities = identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
-  const itemsOfRoot = (root: TreeNode): Item | Item[] => {
+  const found = roots.map((root): Argument => {
     const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
     const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
-    if (owner || !isContainer(root)) return whole
-    const items = itemsOf(root, onNote, roots.length === 1)
-    if (roots.length === 1 || items.some(({ owner }) => owner?.platform)) return items
+    const items = owner || !isContainer(root) ? [whole] : itemsOf(root, onNote, roots.length === 1)
+    return { root, owner: whole.owner, items }
+  })
+  const isClass = classTestFor(found, onNote)
+  return found.flatMap((argument) => {
+    const { root, owner, items } = argument
+    const isOpened = roots.length === 1 || items.some(({ owner }) => owner?.platform) || isClass(argument)
+    if (!isOpened && isFolderNode(root) && isClone(root))
+      return withoutNamedApart([{ node: root, owner }], root, roots)
     // In `class/*`, the argument names the student better than a folder inside it does.
-    return isClass(items) ? items : items.map((item) => ({ ...item, owner: whole.owner }))
+    return withoutNamedApart(isOpened ? items : items.map((item) => ({ ...item, owner })), root, roots)
+  })
+}
+
+/** Returns a test of whether an argument holds several students. In `class/*`, a folder among students' folders does not. */
+function classTestFor(all: readonly Argument[], onNote: OnNote): (argument: Argument) => boolean {
+  if (all.length === 1) return () => true
+  const roots = all.map(({ root }) => root)
+  const classes = new Set(all.filter(holdsSeveralPeople))
+  const containers = all.filter(({ root }) => isContainer(root))
+  for (const [parent, siblings] of groupBy(containers, ({ root }) => pathKey(dirname(root.path)))) {
+    const nodes = siblings.map(({ root }) => root)
+    const isNamed = roots.some(({ path }) => isWithin(parent, path))
+    if (isNamed || nodes.length < 2 || !areAllFoldersBeside(nodes)) continue
+    const hasSubfolders = isDividedIntoSections(nodes)
+    if (hasSubfolders || mayBeSections(siblings, classes)) {
+      onNote(`Took the folders in ${dirname(nodes[0]?.path ?? '')} for sections.`)
+      if (hasSubfolders) for (const one of siblings) classes.add(one)
+    } else for (const one of siblings) classes.delete(one)
   }
-  return roots.flatMap((root) => withoutNamedApart([itemsOfRoot(root)].flat(), root, roots))
+  return (argument) => classes.has(argument)
+}
+
+/** Whether the arguments leave out no folder beside them, as with a pattern. */
+function areAllFoldersBeside(nodes: readonly TreeNode[]): boolean {
+  const names = new Set(nodes.map(({ path }) => basename(path)))
+  try {
+    const entries = readdirSync(dirname(nodes[0]?.path ?? ''), { withFileTypes: true })
+    return entries.every(
+      (entry) => !entry.isDirectory() || entry.name.startsWith('.') || names.has(entry.name),
+    )
+  } catch {
+    return false
+  }
+}
+
+/** Students give their scripts the task's name, or the same names. In sections, each has a name of its own. */
+function mayBeSections(siblings: readonly Argument[], classes: ReadonlySet<Argument>): boolean {
+  if (siblings.some(({ root }) => isFolderNode(root) && isClone(root))) return false
+  const names = siblings.flatMap((one) => {
+    const attempts = attemptsAmong(rowsOf(one))
+    const people = new Set(attempts.flatMap(({ path }) => personalNamesIn(path, one.root.path)[0] ?? []))
+    return attempts.length > 0 ? [[...people]] : []
+  })
+  const classCount = siblings.filter((one) => classes.has(one)).length
+  // Large sections may well have a name in common.
+  const all = names.flat()
+  const repeats = all.length - new Set(all).size
+  return 2 * classCount >= names.length && names.every(({ length }) => length > 0) && 3 * repeats < all.length
 }
 
 /** A script with its helpers and versions is one student's work, although it has several items. */
-function isClass(items: readonly Item[]): boolean {
-  if (!hasSeveralStudents(items)) return false
-  const rows = items.flatMap(({ node, owner, extraOwner }) =>
+function holdsSeveralPeople(argument: Argument): boolean {
+  if (!hasSeveralStudents(argument.items)) return false
+  const work = rowsOf(argument).filter(({ text }) => text === undefined || PROTOCOL_NAMES.test(text))
+  return rivalsAmong(work).length > 0
+}
+
+function rowsOf({ items }: Argument): Submission[] {
+  return items.flatMap(({ node, owner, extraOwner }) =>
     owner || extraOwner ? submissionsIn([node]).rows : [],
   )
-  return rows.some(({ text }) => text === undefined) || mayBeSeveralPeoples(rows)
 }
 
 /** Leaves out a folder's items whose scripts all get their rows through other arguments. */
@@ -235,35 +298,26 @@ function zipAround(path: string): string | undefined {
   return /^.*\.zip(?=[\\/].)/i.exec(path)?.[0]
 }
 
-/** Returns the files that may be several students', although they would share a mark. A platform or a clone settles that. */
-function mixedFilesOf(
-  { owner, items }: HandIn,
-  submissions: readonly Submission[],
-  isOnlyStudent: boolean,
-): readonly string[] {
+/** Returns a row without a mark, if the attempts may be several students'. A platform or a clone settles that. */
+function doubtAbout({ owner, items }: HandIn, submissions: readonly StudentFile[]): StudentFile | null {
   // A hand-written name such as `lab_3_2701_ada.js` has the form of Canvas's, but with a tiny id.
-  if (owner.isCertain || (owner.id !== null && owner.id.length > 1)) return []
-  if (items.some(({ node }) => isFolderNode(node) && isClone(node))) return []
-  const scripts = submissions.filter(({ text }) => text !== undefined)
-  if (mayBeSeveralPeoples(scripts)) return scripts.map(({ path }) => path)
-  if (!isOnlyStudent) return []
-  // The only folder may be the whole class, in which `bob.pdf` is no report on `ada.js`.
-  const others = items
-    .flatMap(({ node }) => filesIn(node))
-    .filter(({ path }) => !scripts.some((one) => isWithin(one.path, path)))
-  const files = [...scripts, ...others]
-  return mayBeSeveralPeoples(files) ? files.map(({ path }) => path) : []
+  if (owner.isCertain || (owner.id !== null && owner.id.length > 1)) return null
+  if (items.some(({ node }) => isFolderNode(node) && isClone(node))) return null
+  const [first, second] = rivalsAmong(attemptsAmong(submissions))
+  if (!first || !second) return null
+  const problem = [
+    `${first.path} and ${second.path} are different attempts, and their names may be two students'.`,
+    `If so, ${wayToSeparate(owner, first.path, second.path)}.`,
+    "If they are one student's, keep the script that counts, and move the rest into a folder called old beside it.",
+  ].join(' ')
+  return fileOf({ path: first.path, problem, obstacle: 'unclear author' }, items[0] as OrderedItem)
 }
 
-function describeMixed(mixed: readonly (readonly string[])[], isOnlyStudent: boolean): string {
-  const lines = mixed.map((paths) => {
-    const more = paths.length > MAX_LISTED_FILES ? ` and ${paths.length - MAX_LISTED_FILES} more` : ''
-    return showControls(`  ${paths.slice(0, MAX_LISTED_FILES).join(', ')}${more}`)
-  })
-  return [
-    "Cannot tell whether the files on each line are one student's work or several students':",
-    ...lines,
-    `If they are several students', give the folder that holds them as ${isOnlyStudent ? 'the' : 'another'} argument. If it is in a zip file, unpack that first.`,
-    "If they are one student's, keep the script that counts, and move the rest into a folder called old beside it.",
-  ].join('\n')
+function wayToSeparate({ id }: Owner, first: string, second: string): string {
+  if (id !== null) return 'rename each file after its student alone'
+  const zip = zipAround(first)
+  if (zip !== undefined && zip === zipAround(second)) return `unpack ${zip}, and grade again`
+  let folder = dirname(first)
+  while (!isWithin(second, folder) && folder !== dirname(folder)) folder = dirname(folder)
+  return `give both the class's folder and ${folder} as arguments`
 }

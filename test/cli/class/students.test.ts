@@ -25,6 +25,7 @@ const CONTENTS: Files = {
   'handout.zip': zipOf({ 'task.pdf': '%PDF' }),
   'gus.zip': zipOf({ 'report.pdf': '%PDF' }),
   'ed.zip': 'PK',
+  'two.zip': zipOf({ 'ada.js': SOUND, 'bob.js': SOUND }),
   'real.test.js': "test('it merges', () => {})",
 }
 
@@ -217,6 +218,10 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
   'a folder without a script beside one script': [['w/ada.js', 'w/bob/a.pdf'], { ada: 1, bob: NO_SCRIPT }],
   'a backup among the students': [['ada.js', 'backup.zip', 'bob/g.js'], { ada: 1, bob: 1 }],
   'a zip file beside a skeleton': [['ada.zip', 'gossip.js'], { ada: 1, gossip: 1 }],
+  'zip files beside a skeleton of two files': [
+    ['ada.js', 'bob.js', 'dl.zip', 'two.zip'],
+    { ada: 1, bob: 1, dl: 2, two: 2 },
+  ],
   'a zip file in a repository with tests': [
     ['.gitignore', 'ada.zip', 'tests/check.js'],
     { ada: 1, tests: 1 },
@@ -230,7 +235,7 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
     { ada: 1, bob: 1, di: UNPACK, ed: DAMAGED, fay: NO_SCRIPT, gus: NO_SCRIPT },
   ],
   'a script with pictures and an archive, whatever their names': [
-    ['ada/gossip.js', 'ada/Bilder/a.png', 'ada/handout.zip', 'ada/gus.zip'],
+    ['ada/g.js', 'ada/Bilder/a.png', 'ada/handout.zip', 'ada/gus.zip'],
     { ada: 1 },
   ],
   'a 7z file beside one script': [['w/ada.js', 'w/di.7z', 'w/old.7z'], { ada: 1, di: UNPACK, old: UNPACK }],
@@ -324,7 +329,7 @@ test('a download and its unpacked folder may both be arguments', async () => {
 })
 
 test('among several arguments, a backup stays its student’s, and another zip file is a student', async () => {
-  const folder = folderWith(filled(['A/ada.js', 'A/bob.zip', 'cy/lab/g.js', 'cy/old.zip']))
+  const folder = folderWith(filled(['B/di.js', 'A/ada.js', 'A/bob.zip', 'cy/lab/g.js', 'cy/old.zip']))
   const [section, cy] = [join(folder, 'A'), join(folder, 'cy')]
   expect(Object.fromEntries(await studentsIn(section, cy))).toEqual({ ada: 1, bob: 1, [cy]: 1 })
 })
