@@ -18,3 +18,6 @@ export function linkEndpoints(from: unknown, to: unknown): readonly number[] | n
 
 /** A sentence names this many nodes, and counts the rest. */
 export const MAX_NAMED = 7
+
+/** The sizes of more sides than this are not listed, and the sides are only counted. */
+export const MAX_LISTED_SIDES = 6

@@ -1,9 +1,11 @@
 /** The caption and the panel speak of every failure, and name the cause that is at work. */
+
 import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { readCluster } from '../../src/model/read.ts'
+import { latestDetection } from '../../src/model/trade-off.ts'
 import { ORIGINAL_SYSTEM } from '../../src/session/original-system.ts'
 import { isFailed } from '../../src/sim/core/members/belief.ts'
 import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
@@ -330,4 +332,38 @@ test('the wrong clock of one of two victims is named, whichever was killed last'
   expect(await captionAt(run, 230)).toBe(
     'n2 and n3 are down, but 3 nodes still list n2 as alive. n2’s clock was 6 s ahead, so its timestamp expires late.',
   )
+})
+
+describe('a slow or silent network', () => {
+  const latency = (minTicks, maxTicks) => ({ at: 100, kind: 'latency', minTicks, maxTicks })
+  const allLost = { at: 100, kind: 'loss', percent: 100 }
+
+  test.each([
+    [
+      latency(100, 100),
+      200,
+      'Messages take 2.5 s, longer than the timeout. 12 running nodes are wrongly presumed dead.',
+    ],
+    [latency(70, 100), 200, 'Messages take 1.75 s to 2.5 s. 12 running nodes are wrongly presumed dead.'],
+    [allLost, 110, 'Every message is lost, but 132 of 132 entries still say “alive”.'],
+    [allLost, 200, 'Every message is lost, so each node wrongly presumes the others dead.'],
+  ])('%j is named at tick %d', async (action, tick, caption) => {
+    expect(await captionAt(open([action], { nodes: 12 }), tick)).toBe(caption)
+  })
+
+  test('is not blamed while nobody is accused', async () => {
+    expect(await captionAt(open([latency(5, 5)], { nodes: 12 }), 200)).not.toContain('Messages take')
+  })
+
+  test('is not drawn as a partition', async () => {
+    const run = open([allLost], { nodes: 12 })
+    await drawAt(run, 200)
+    expect(readCluster(run, en).network.sides).toBeNull()
+  })
+})
+
+test('a crash is undetected again once the node’s last message has brought its entry back', async () => {
+  const run = open([...kills(40, 4), restart(140, 4), ...kills(141, 4)])
+  await drawAt(run, 170)
+  expect(latestDetection(run)).toMatchObject({ ms: null, counts: { believers: 4 } })
 })

@@ -223,6 +223,13 @@ const SCENES = [
     7,
     3,
   ],
+  [
+    'a member that lived for one tick',
+    170,
+    { nodes: 5, actions: [kill(40, 4), restart(140, 4), kill(141, 4)] },
+    2,
+    4,
+  ],
   ['a member that has just restarted', 140, { actions: [kill(80), restart(120)] }, 7],
   [
     'an observer whose clock runs fast',

@@ -20,8 +20,9 @@ export const enAges = {
     pause: (member: number): string => `${nodeName(member)} paused`,
     partition: (_member: number): string => 'partition',
     loss: (_member: number): string => 'loss',
+    delay: (_member: number): string => 'delay',
   },
-  wrongClock: (node: number): string => `${nodeName(node)}’s clock is wrong`,
+  wrongClock: (node: number): string => `${nodeName(node)}’s clock goes wrong`,
   verdicts: {
     'false-positive': (member: number): string => `wrongly presumes ${nodeName(member)} dead`,
     'out-of-date': (member: number): string => `presumes ${nodeName(member)} dead: out of date`,

@@ -2,7 +2,7 @@
 
 import { firstNamed, MAX_SHORT_LIST } from '../few-names.ts'
 import type { Format } from '../format.ts'
-import { nodeName } from '../node-name.ts'
+import { MAX_LISTED_SIDES, nodeName } from '../node-name.ts'
 
 /** How the nodes that run stand to one that is down or paused. */
 export interface Failure {
@@ -63,6 +63,10 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
     `${number(amount)} ${plural(amount, one, other)}`
   const entries = (amount: number): string => (amount === 0 ? 'no entry' : count(amount, 'entry', 'entries'))
   const are = (amount: number): string => (amount > 1 ? 'are' : 'is')
+  const parts = (sizes: readonly number[]): string =>
+    sizes.length > MAX_LISTED_SIDES
+      ? ` into ${number(sizes.length)} parts`
+      : `: ${sizes.map(number).join(' + ')} nodes`
   const named = (nodes: readonly number[], unit: string): string =>
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : list(nodes.map(nodeName))
   /** Counts a group of nodes, unless all of them are among the `names`. */
@@ -105,8 +109,19 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
         `${nodeName(node)} is at ${stamp}. The others hold ${lowest === highest ? lowest : `${lowest} to ${highest}`}.`,
       outdone: (node: number, stamp: string, holders: number, others: number): string =>
         `${number(holders)} of ${count(others, 'other node', 'other nodes')} ${plural(holders, 'holds', 'hold')} a higher value than ${nodeName(node)}’s own ${stamp}.`,
-      partitioned: (sides: readonly number[]): string =>
-        `The network is split: ${sides.map(number).join(' + ')} nodes.`,
+      noneArrives: 'Every message is lost.',
+      /** Counts the `entries` for other members. */
+      allLost(alive: number, suspected: number, entries: number): string {
+        const lost = 'Every message is lost'
+        if (entries === 0) return `${lost}, and the nodes do not know of each other.`
+        if (alive + suspected === 0) return `${lost}, so each node wrongly presumes the others dead.`
+        if (alive === 0) return `${lost}, so each node suspects the others, or presumes them dead.`
+        return `${lost}, but ${number(alive)} of ${number(entries)} entries still ${plural(alive, 'says', 'say')} “alive”.`
+      },
+      delayed: (min: string, max: string, isTooLong: boolean): string =>
+        `Messages take ${min === max ? min : `${min} to ${max}`}${isTooLong ? ', longer than the timeout' : ''}.`,
+      someDelayed: 'Some messages are delayed.',
+      partitioned: (sides: readonly number[]): string => `The network is split${parts(sides)}.`,
       /** Counts the `entries` for members of another side. */
       across(sides: readonly number[], alive: number, suspected: number, entries: number): string {
         const split = `The network is split ${sides.map(number).join(' + ')}`
@@ -118,7 +133,7 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
         return `${split}, and ${number(alive)} of ${number(entries)} entries across it still ${plural(alive, 'says', 'say')} “alive”.`
       },
       apart: (groups: readonly number[], awaited: keyof typeof AWAITED | null): string =>
-        `The network works, but the cluster is split: ${groups.map(number).join(' + ')} nodes.${awaited ? ` ${AWAITED[awaited]}` : ''}`,
+        `The network works, but the cluster is split${parts(groups)}.${awaited ? ` ${AWAITED[awaited]}` : ''}`,
       whole: 'The network is no longer split.',
       healing: (alive: number, entries: number): string =>
         `The network works again. Between the sides, ${number(alive)} of ${number(entries)} entries ${plural(alive, 'says', 'say')} “alive”.`,

@@ -42,8 +42,8 @@ export const enWhy = ({ list, number, plural, exactSeconds }: Format) => {
     },
     /** When a message left, if that is not the time of its sentence. */
     sending: { at: (time: string) => ` at ${time}`, afterwards: ' afterwards' },
-    wrote: (member: number, stamp: string, to: number, when: string) =>
-      `${n(member)} wrote a ${stamp} (“I\u00a0am\u00a0alive”)${when && ','} and sent it to ${n(to)}${when}.`,
+    wrote: (member: number, stamp: string, to: number, when: string, isAtStart = false) =>
+      `${n(member)} ${isAtStart ? 'started, ' : ''}wrote a ${stamp} (“I\u00a0am\u00a0alive”)${when && ','} and sent it to ${n(to)}${when}.`,
     refuted: (member: number, to: number, when: string) =>
       `${n(member)} raised its incarnation number, and told ${n(to)} “I\u00a0am\u00a0alive”${when}.`,
     saidGoodbye: (member: number, to: number, when: string) =>

@@ -19,8 +19,9 @@ export const zhAges: typeof enAges = {
     pause: (member) => `${nodeName(member)} 已暂停`,
     partition: () => '网络分区',
     loss: () => '丢包',
+    delay: () => '延迟',
   },
-  wrongClock: (node) => `${nodeName(node)} 的时钟不准`,
+  wrongClock: (node) => `${nodeName(node)} 的时钟出错`,
   verdicts: {
     'false-positive': (member) => `判定 ${nodeName(member)} 失效（误报）`,
     'out-of-date': (member) => `判定 ${nodeName(member)} 失效（判断已过时）`,

@@ -2,7 +2,7 @@
 import type { enNarration, Stopped } from '../en/narration.ts'
 import { firstNamed, MAX_SHORT_LIST } from '../few-names.ts'
 import { type Format, withSpaces } from '../format.ts'
-import { nodeName } from '../node-name.ts'
+import { MAX_LISTED_SIDES, nodeName } from '../node-name.ts'
 
 const AWAITED = {
   nothing: '节点判定某个成员失效后，不久便不再联系它。',
@@ -28,6 +28,10 @@ export const zhNarration = ({
     count === 0 ? '没有条目被更新' : `更新了 ${number(count)} 个条目`
   const named = (nodes: readonly number[], unit: string): string =>
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : `${nodes.map(nodeName).join(' 和 ')} `
+  const parts = (sizes: readonly number[]): string =>
+    sizes.length > MAX_LISTED_SIDES
+      ? `共 ${number(sizes.length)} 个部分`
+      : `${sizes.map(number).join(' + ')} 个节点`
   const share = (some: number, all: number, unit = '个节点'): string =>
     some === all && all > 1 ? `${number(all)} ${unit}均` : `${number(all)} ${unit}中有 ${number(some)} 个`
   const group = (nodes: readonly number[], names: readonly number[]): string => {
@@ -65,7 +69,18 @@ export const zhNarration = ({
         withSpaces`${nodeName(node)} 当前的${stated(stamp)}，其他节点记录的是 ${lowest === highest ? lowest : `${lowest} 至 ${highest}`}。`,
       outdone: (node, stamp, holders, others) =>
         withSpaces`其余 ${number(others)} 个节点中，${number(holders)} 个记录的值高于 ${nodeName(node)} 自己的${stamp}。`,
-      partitioned: (sides) => `网络已分区：${sides.map(number).join(' + ')} 个节点。`,
+      noneArrives: '所有消息都丢失了。',
+      allLost(alive, suspected, entries) {
+        const lost = '所有消息都丢失了'
+        if (entries === 0) return `${lost}，各节点互不知道对方的存在。`
+        if (alive + suspected === 0) return `${lost}，每个节点都误认为其他节点已失效。`
+        if (alive === 0) return `${lost}，每个节点都怀疑其他节点，或判定其失效。`
+        return `${lost}，但 ${number(entries)} 个条目中有 ${number(alive)} 个仍为存活。`
+      },
+      delayed: (min, max, isTooLong) =>
+        `消息需要 ${min === max ? min : `${min}至 ${max}`}才能到达${isTooLong ? '，比超时还长' : ''}。`,
+      someDelayed: '部分消息被延迟。',
+      partitioned: (sides) => `网络已分区：${parts(sides)}。`,
       across(sides, alive, suspected, entries) {
         const split = `网络已分区（${sides.map(number).join(' + ')} 个节点）`
         if (entries === 0) return `${split}，各分区互不知道对方的存在。`
@@ -76,7 +91,7 @@ export const zhNarration = ({
         return `${split}，关于对方的 ${number(entries)} 个条目中有 ${number(alive)} 个仍为存活。`
       },
       apart: (groups, awaited) =>
-        `网络是连通的，但集群已分裂：${groups.map(number).join(' + ')} 个节点。${awaited ? AWAITED[awaited] : ''}`,
+        `网络是连通的，但集群已分裂：${parts(groups)}。${awaited ? AWAITED[awaited] : ''}`,
       whole: '网络分区已结束。',
       healing: (alive, entries) =>
         `网络已恢复连通。关于另一侧的 ${number(entries)} 个条目中，${number(alive)} 个为存活。`,
@@ -84,7 +99,7 @@ export const zhNarration = ({
         `所有节点合计：${counts.map(([kind, count]) => `${kind} × ${number(count)}`).join('，')}，没有其他消息。`,
       calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
       reunited: (ms) => `网络恢复连通 ${seconds(ms)}后，各分区重新合为一个集群。`,
-      back: (node, behind, others) => `${nodeName(node)} 已恢复，但 ${share(behind, others)}并不知道。`,
+      back: (node, behind, others) => `${nodeName(node)} 已恢复，但 ${share(behind, others)}不知道。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
       uncounted: (paused) => `${named(paused, '个节点')}已暂停，未计入。`,
       noGoodbye: '此协议不发送离开通知。',

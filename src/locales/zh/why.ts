@@ -32,7 +32,8 @@ export const zhWhy = ({ number, exactSeconds }: Format): ReturnType<typeof enWhy
       unknown: (node, member) => `为什么 ${n(node)} 的列表里没有 ${n(member)}`,
     },
     sending: { at: (time) => `到 ${time}时`, afterwards: '随后' },
-    wrote: (member, stamp, to, when) => `${n(member)} 写下${stamp}（表示“我还活着”），${when}发给 ${n(to)}。`,
+    wrote: (member, stamp, to, when, isAtStart) =>
+      `${n(member)} ${isAtStart ? '启动后' : ''}写下${stamp}（表示“我还活着”），${when}发给 ${n(to)}。`,
     refuted: (member, to, when) => `${n(member)} 提高 incarnation 编号，${when}告诉 ${n(to)}“我还活着”。`,
     saidGoodbye: (member, to, when) => `${n(member)} 离开，并${when}向 ${n(to)} 告别。`,
     suspected: (node, member, informant) =>

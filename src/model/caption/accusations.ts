@@ -1,12 +1,14 @@
 /** The caption's facts about running members that are wrongly presumed dead. */
 import { range } from 'd3'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { isFailed } from '../../sim/core/members/belief.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { createVerdictCheck } from '../verdicts.ts'
 
 /** Returns the running members, other than `focus`, that some running node wrongly presumes dead. */
-export function presumedDeadBesides(run: Run, focus: number): number[] {
+export function presumedDeadBesides(run: Run, focus: number | null): number[] {
   const isWrong = createWrongVerdictTest(run)
   const running = range(run.frame.nodes).filter((node) => isRunning(run.frame, node))
   return running.filter((member) => member !== focus && running.some((observer) => isWrong(observer, member)))
@@ -16,6 +18,21 @@ export function presumedDeadBesides(run: Run, focus: number): number[] {
 export function presumesAnyDead(run: Run, observer: number): boolean {
   const isWrong = createWrongVerdictTest(run)
   return range(run.frame.nodes).some((member) => isWrong(observer, member))
+}
+
+/** Says how the latest fault that delays messages does so; null if none is in force. */
+export function describeDelay({ schedule, frame }: Run, { narration, format }: Messages): string | null {
+  const delay = schedule.activeFaults.findLast(
+    ({ fault, from, until }) => fault.category === 'delay' && from < frame.tick && frame.tick <= until,
+  )
+  if (!delay) return null
+  const { kind, from, to, minTicks, maxTicks } = delay.action
+  if (kind !== 'latency' || from !== '' || to !== '') return narration.someDelayed
+  const [minMs = 0, maxMs = 0] = [minTicks, maxTicks].map((ticks) =>
+    clockAt(Number(ticks), schedule.timeBase),
+  )
+  const isTooLong = minMs > Number(schedule.scenario.params.tFailMs)
+  return narration.delayed(format.exactSeconds(minMs), format.exactSeconds(maxMs), isTooLong)
 }
 
 function createWrongVerdictTest(run: Run): (observer: number, member: number) => boolean {

@@ -19,10 +19,11 @@ import type { Caption } from '../cluster.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeFailedSearch } from '../simulated/current-step.ts'
 import { describeDelivery, describeSpread } from '../simulated/describe-spread.ts'
+import { losesAllMessages } from '../simulated/sides.ts'
 import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
 import { stepCaption } from '../traced/step-caption.ts'
-import { presumedDeadBesides, presumesAnyDead } from './accusations.ts'
+import { describeDelay, presumedDeadBesides, presumesAnyDead } from './accusations.ts'
 import { countExpiredOnResume, type Facts, type Recordings } from './facts.ts'
 import { areDetectedAtOnce, undetectableIn } from './failures.ts'
 import { describeCut } from './harmless.ts'
@@ -102,14 +103,23 @@ const RULES = [
   }),
 
   // A partition. It does not explain a member that has stopped, so that member is still described.
+  rule('all-lost', 'trace', ({ run, topic }, t) => {
+    if (!losesAllMessages(run.schedule, run.frame.tick) || !detectsFailures(run.protocol)) return null
+    if (topic.kind === 'member' || !isRunning(run.frame, topic.member)) return null
+    const { alive, suspected, entries } = countAcross(run)
+    return t.narration.allLost(alive, suspected, entries)
+  }),
   rule('split-sides', 'trace', ({ run, topic, isSplit, sizes }, t) => {
     if (!isSplit() || topic.kind === 'member') return null
     if (!detectsFailures(run.protocol) || !isRunning(run.frame, topic.member)) return null
     const { alive, suspected, entries } = countAcross(run)
     return t.narration.across(sizes(), alive, suspected, entries)
   }),
-  rule('split-member', 'trace', ({ isSplit, sizes }, t, rest) => {
-    return isSplit() && `${t.narration.partitioned(sizes())} ${rest()}`
+  rule('split-member', 'trace', ({ run, isSplit, sizes }, t, rest) => {
+    return (
+      isSplit() &&
+      `${losesAllMessages(run.schedule, run.frame.tick) ? t.narration.noneArrives : t.narration.partitioned(sizes())} ${rest()}`
+    )
   }),
   rule('split-large-cluster', 'samples', ({ topic, isSplit, sizes }, t, rest) => {
     return topic.kind === 'network' && isSplit() && join(t, t.narration.partitioned(sizes()), rest())
@@ -231,6 +241,11 @@ const RULES = [
       noticed: counts.detected,
       observers: countAware(counts),
     })
+  }),
+  rule('messages-delayed', 'trace', ({ run, topic }, t) => {
+    const delay = topic.kind !== 'member' && describeDelay(run, t)
+    const accused = delay ? presumedDeadBesides(run, null) : []
+    return delay && accused.length > 0 && join(t, delay, t.narration.othersAccused(accused, false))
   }),
   // The picture keeps to one member, so the mistakes about the rest would go unnoticed.
   rule('others-accused', 'trace', ({ run, counts }, t, rest) => {

@@ -47,14 +47,14 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   /** The emphasised observer's verdicts: as many as fit, beginning with the latest. */
   readonly marks: readonly Verdict[]
   readonly outages: readonly Outage[]
-  /** The partitions in the plotted time, and the losses that begin in it. */
+  /** The partitions in the plotted time, and the losses and delays that begin in it. */
   readonly networkFaults: readonly NetworkFault[]
   /** The member's and the emphasised observer's clocks that change the line, and from when in the plotted time. */
   readonly wrongClocks: readonly { readonly node: number; readonly tick: number }[]
 }
 
 interface NetworkFault {
-  readonly kind: 'partition' | 'loss'
+  readonly kind: 'partition' | 'loss' | 'delay'
   readonly tick: number
   readonly endTick: number
 }
@@ -269,12 +269,14 @@ function networkFaultsBetween(
   fromTick: number,
   toTick: number,
 ): NetworkFault[] {
-  return activeFaults.flatMap(({ action: { kind, percent }, from, until }): NetworkFault[] => {
+  return activeFaults.flatMap(({ fault, action: { kind, percent }, from, until }): NetworkFault[] => {
     const span = { tick: from, endTick: Math.min(until, toTick) }
     if (span.endTick <= Math.max(from, fromTick)) return []
     if (kind === 'partition') return [{ kind, ...span }]
-    // Loss that was there all along explains no change in the lines.
-    return kind === 'loss' && percent !== 0 && from > fromTick ? [{ kind, ...span }] : []
+    // A fault that was there all along explains no change in the lines.
+    if (percent === 0 || from <= fromTick) return []
+    if (kind === 'loss') return [{ kind, ...span }]
+    return fault.category === 'delay' ? [{ kind: 'delay', ...span }] : []
   })
 }
 

@@ -26,6 +26,7 @@ import { type DialCircle, LIMIT, type Metric } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeActualState, describeNodeState, nodeBadges, runTimeBase } from './actual-state.ts'
 import { beliefsShown } from './beliefs.ts'
+import { losesAllMessages } from './sides.ts'
 
 export function simulatedParts(run: Run, t: Messages) {
   const { frame, protocol, viewState } = run
@@ -81,7 +82,8 @@ export function actualState(
 
 export const networkAt = latestPerObject((schedule: FaultSchedule, tick: number): Network => {
   const cuts = createCuts(schedule)
-  if (!cuts.any(tick)) return WHOLE_NETWORK
+  // A loss of 100% is drawn like any other loss.
+  if (!cuts.any(tick) || losesAllMessages(schedule, tick)) return WHOLE_NETWORK
   // Treat every node as up, so that a killed node keeps its side and leaves no hole in the partition's
   // border.
   const sides = cutSides(schedule, tick, new Uint8Array(schedule.scenario.nodes).fill(1))

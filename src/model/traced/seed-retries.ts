@@ -89,6 +89,9 @@ export function isSeedNode(run: Run, node: number, t: Messages): boolean {
   return founders.slice(0, scenario.params.seeds).includes(node) && usesSeeds(run, t)
 }
 
+/** If more nodes than this have nobody left, the network is at fault, and marking the seeds would only add clutter. */
+const MAX_ALONE = 4
+
 /** Returns the seed nodes that someone relies on, because it is joining or has nobody left to call. */
 export function neededSeeds(run: Run, t: Messages): number[] {
   const { frame } = run
@@ -103,6 +106,7 @@ export function neededSeeds(run: Run, t: Messages): number[] {
     )
   }
   const alone = [...frame.up.keys()].filter((node) => isRunning(frame, node) && isAlone(node))
+  if (alone.length > MAX_ALONE) return []
   const seeds = new Set(alone.flatMap((node) => startingSeeds(run, node, frame.tick)))
   return [...seeds].filter((seed) => isSeedNode(run, seed, t))
 }

@@ -26,6 +26,8 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
       readonly kind: 'wrote' | 'refuted' | 'said-goodbye'
       readonly stamp: number
       readonly sentTick: number | null
+      /** Whether the node's process had only just started. */
+      readonly isAtStart?: boolean
     }
   /** The member stopped. If it went down during a pause, `next` is that outage. */
   | { readonly kind: 'stopped'; readonly outage: Outage; readonly next: Outage | undefined }

@@ -89,11 +89,24 @@ function causesOfStamp(source: Source, entry: EntryChange): Cause[] {
   const taken = findChange(entry, (_, previous) => previous.stamp !== stamp)
   if (!taken?.message || stamp === ABSENT) return []
   const { hops, origin, sentTick } = followBack(source, taken, 'stamp', (change) => change.stamp === stamp)
-  if (origin?.node !== source.member) return [arrivalCause(source, taken, hops, 0)]
+  const writing = origin ?? (hops[0]?.from === source.member ? startWith(source, stamp, sentTick) : undefined)
+  if (writing?.node !== source.member) return [arrivalCause(source, taken, hops, 0)]
+  const { tick, node, cause } = writing
   return [
-    { kind: 'wrote', tick: origin.tick, node: origin.node, stamp, sentTick, hops: hops.slice(0, 1) },
+    { kind: 'wrote', tick, node, stamp, sentTick, isAtStart: cause === 'up', hops: hops.slice(0, 1) },
     arrivalCause(source, taken, hops, 1),
   ]
+}
+
+/** Returns the start of the member's process that sent a stamp, if it wrote that stamp as it started. */
+function startWith(
+  { entries, member }: Source,
+  stamp: number,
+  sentTick: number | null,
+): EntryChange | undefined {
+  let own: EntryChange | null | undefined = entries[member]
+  while (own && (own.tick > (sentTick ?? -1) || own.cause !== 'up')) own = own.previous
+  return own?.stamp === stamp && own.tick === sentTick ? own : undefined
 }
 
 /** Explains why a node suspects the member or holds a verdict on it. */

@@ -89,7 +89,7 @@ function describeCause(source: Question, cause: Cause, isDecisive: boolean): str
   }
   switch (cause.kind) {
     case 'wrote':
-      return why.wrote(member, stamp, receiver(), sendingAt(cause.sentTick))
+      return why.wrote(member, stamp, receiver(), sendingAt(cause.sentTick), cause.isAtStart)
     case 'refuted':
       return why.refuted(member, receiver(), sendingAt(cause.sentTick))
     case 'said-goodbye':

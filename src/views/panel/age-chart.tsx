@@ -152,6 +152,9 @@ function AgeSection({ run, ages, timeout, isLow }: SectionProps) {
   )
 }
 
+/** These faults get a line where they begin, and the others a band. */
+const isOnset = (kind: string): boolean => kind === 'loss' || kind === 'delay'
+
 /** The lines have gaps and run off the top of the chart, so they are not series. */
 function AgeLines({
   ages,
@@ -193,8 +196,8 @@ function AgeLines({
         <path
           // biome-ignore lint/suspicious/noArrayIndexKey: two partitions may begin together.
           key={index}
-          className={kind === 'loss' ? 'onset' : 'outage'}
-          d={`M${x(tick)},${top}${kind === 'loss' ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
+          className={isOnset(kind) ? 'onset' : 'outage'}
+          d={`M${x(tick)},${top}${isOnset(kind) ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
         />
       ))}
       {ages.wrongClocks

@@ -29,6 +29,7 @@ test.each([
   ['a join', [{ at: 100, kind: 'join', node: 4, through: 0 }], 101, [0]],
   ['a join through another member', [{ at: 100, kind: 'join', node: 4, through: 3 }], 101, []],
   ['a seed node that has nobody left', kills(0, 1, 3, 4), 300, [0, 1]],
+  ['the loss of all messages', [{ at: 100, kind: 'loss', percent: 100 }], 200, []],
   ['a last node that still lists the others', kills(0, 1, 2, 3), 120, []],
   ['a node that has nobody left', kills(0, 1, 2, 3), 300, [0, 1, 2]],
 ])('the graph marks the right seed nodes after %s', async (_, actions, tick, marked) => {
