@@ -92,3 +92,12 @@ export async function skipToAnswer(page: Page | Frame) {
   await skip.evaluateAll(([button]: HTMLElement[]) => button?.click())
   await expect(answer).toBeVisible()
 }
+
+/** Longer than the pause within a double tap, whose second tap the page ignores on a button that has changed. */
+const DOUBLE_TAP_MS = 500
+
+/** Taps a control that may be in the place of the last tap. */
+export async function tapAgain(control) {
+  await control.page().waitForTimeout(DOUBLE_TAP_MS)
+  await control.tap()
+}

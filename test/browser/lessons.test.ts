@@ -6,7 +6,7 @@ import { loadMessages } from '../../src/locales/index.ts'
 import { scenarioOf } from '../support/play.ts'
 import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
-import { showPractice, showView, switchToChinese } from './controls.ts'
+import { showPractice, showView, switchToChinese, tapAgain } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 import { outcomeOf } from './lesson-outcome.ts'
@@ -176,7 +176,7 @@ test.describe('a lesson', () => {
             .toEqual([])
         const { answer, figures } = outcomeOf(question)
         const go = (selector: string) =>
-          byTouch ? page.locator(selector).tap() : reach(page, selector, 'Enter')
+          byTouch ? tapAgain(page.locator(selector)) : reach(page, selector, 'Enter')
         if (kind !== 'none')
           await guess(page, question, kind === 'right' ? answer : wrongFor(question, answer), byTouch)
         await go(kind !== 'none' ? PRIME : '.lesson-foot .quiet')

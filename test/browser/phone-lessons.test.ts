@@ -1,10 +1,12 @@
 /** On a phone every question is read, answered and resolved below its picture, without scrolling. On a laptop the explanation fits too. */
+
 import type { Locator } from '@playwright/test'
 import { fillFigures } from '../../src/lessons/lesson-text.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { combinations } from '../support/sample.ts'
+import { tapAgain } from './controls.ts'
 import { call, expect, test, waitForTypeface } from './fixture.ts'
 import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 import { outcomeOf } from './lesson-outcome.ts'
@@ -67,7 +69,7 @@ for (const language of LANGUAGES)
       const prime = page.locator('.lesson-foot .prime')
       await prime.tap()
       await page.locator('.number-guess input').fill('9')
-      await prime.tap()
+      await tapAgain(prime)
       await page.locator('.lesson-foot:has([role=status]) .quiet').tap()
       await expect.poll(() => page.locator('.number-scale .other').count(), { timeout: 30_000 }).toBe(100)
       const label = await page.locator('.truth-mark span').boundingBox()
@@ -108,7 +110,7 @@ for (const language of LANGUAGES)
           const box = await stage.boundingBox()
           expect(box?.height).toBeGreaterThan(300)
 
-          await prime.tap()
+          await tapAgain(prime)
           await expect(heading).toHaveText(text.question)
           await expectInSight(heading.or(inputs).or(prime))
           for (const input of form.kind === 'order' ? await inputs.all() : [inputs.last()]) await input.tap()
@@ -124,11 +126,11 @@ for (const language of LANGUAGES)
           expect(await stage.boundingBox(), 'with the result').toEqual(box)
           await expect.poll(() => illegibleTexts(page)).toEqual([])
 
-          await prime.tap()
+          await tapAgain(prime)
           await expectInSight(stage.or(page.locator(BOTH_ANSWERS)).or(page.locator('.lesson-why h3')))
           await expect(page.locator('.lesson-why')).toContainText(text.why)
           expect(await stage.boundingBox(), 'with the explanation').toEqual(box)
-          if (at < questions.length - 1) await prime.tap()
+          if (at < questions.length - 1) await tapAgain(prime)
         }
       })
   })
