@@ -297,7 +297,7 @@ describe('false positives about other members', () => {
       const who =
         others.length > 2 ? `${others.length} \\w+ nodes` : others.map((one) => `n${one}`).join(' and ')
       const end = wronglyDead(run).includes(0) ? ' too' : ''
-      if (others.length === 0) expect(caption).not.toContain('wrongly presumed')
+      if (others.length <= (end ? 2 : 0)) expect(caption).not.toContain('wrongly presumed')
       else expect(caption).toMatch(new RegExp(`\\. ${who} (is|are) wrongly presumed dead${end}\\.$`))
       seen.add(others.length)
     }

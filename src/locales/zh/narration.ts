@@ -110,8 +110,8 @@ export const zhNarration = ({
         `${nodeName(node)} 恢复时列表已过期，曾短暂判定 ${number(expired)} 个成员失效。`,
       othersAccused: (members, isAlso) =>
         members.length > 2
-          ? `${isAlso ? '另有' : '有'} ${number(members.length)} 个运行中的节点被误判为失效。`
-          : `${list(members.map(nodeName))} ${isAlso ? '也' : ''}被误判为失效。`,
+          ? `${isAlso ? '另有' : '有'} ${number(members.length)} 个运行中的节点被错误地判定为失效。`
+          : `${list(members.map(nodeName))} ${isAlso ? '也' : ''}被错误地判定为失效。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         others === 0

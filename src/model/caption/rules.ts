@@ -29,6 +29,9 @@ import { areDetectedAtOnce, undetectableIn } from './failures.ts'
 import { describeCut } from './harmless.ts'
 import { countAcross, hasPartitionEnded, separateGroups } from './partition.ts'
 
+/** Beside the focus member's accusation, the panel's count is enough for this many others. */
+const FEW_OTHERS = 2
+
 const RULES = [
   // Partners that the user chooses
   rule('pick-partner', 'trace', ({ run, caller }, t) => {
@@ -247,11 +250,14 @@ const RULES = [
     const accused = delay ? presumedDeadBesides(run, null) : []
     return delay && accused.length > 0 && join(t, delay, t.narration.othersAccused(accused, false))
   }),
-  // The picture keeps to one member, so the mistakes about the rest would go unnoticed.
+  // The picture keeps to one member. An accusation of it is the whole story, unless many more are accused.
   rule('others-accused', 'trace', ({ run, counts }, t, rest) => {
     const accused = presumedDeadBesides(run, counts.node)
     const isAlso = counts.detected > counts.suspicious
-    return accused.length > 0 && join(t, rest(), t.narration.othersAccused(accused, isAlso))
+    return (
+      accused.length > (isAlso ? FEW_OTHERS : 0) &&
+      join(t, rest(), t.narration.othersAccused(accused, isAlso))
+    )
   }),
   rule('member-accused', 'simulated', ({ counts }, t) => {
     const { node, detected, suspicious } = counts

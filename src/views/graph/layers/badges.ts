@@ -61,8 +61,8 @@ function placeBadges(input: SceneInput, node: number, shown: readonly Badge[]) {
   const labelSide = labelSides[node] ?? { x: 0, y: 1 }
   const position = positionOf(input, node)
   const isInSight = contains({ x: 0, y: 0, ...viewport.size }, position)
-  // Bubbles keep clear of badges, and the inside of the cluster has the arrows.
-  const preferred = input.speech ? labelSide : { x: -labelSide.x, y: -labelSide.y }
+  // Bubbles keep clear of badges, and the inside of the cluster has the arrows. A step needs the outside for its lists.
+  const preferred = input.speech && !cluster.step ? labelSide : { x: -labelSide.x, y: -labelSide.y }
   const boxes = [preferred, ...ASIDE].map((way) => {
     const beside = listBox(position, way, size, radius)
     return isInSight ? clampBox(beside, viewport.size) : beside
