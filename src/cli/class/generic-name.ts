@@ -15,6 +15,13 @@ const PROJECT_PART = /^(dist|build|out|lib|tests?|specs?)$/i
 /** What anyone may call a piece of work, in any combination. */
 const WORK_WORDS =
   /lab|gossip|protocol|script|solution|submission|attempt|main|index|example|template|report|notes?|readme|licen[cs]e|package/gi
+/** What a teacher calls the folder for work that came in after the rest. */
+const LATE_WORK =
+  /^(lates?|re-?submi(ssions?|ts?|tted)|resits?|extensions?|make-?ups?|[补迟晚重]交|延期)[ _-]?(submissions?|work|作业)?[ _-]?\d{0,2}$/i
+
+export function namesLateWork(name: string): boolean {
+  return LATE_WORK.test(stemOf(name))
+}
 
 /** Returns the word that makes a name generic, such as `old` in `old-2.zip`. */
 export function genericWordIn(name: string): string | undefined {

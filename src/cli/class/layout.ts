@@ -24,6 +24,7 @@ import {
   genericWordIn,
   isWhollyGeneric,
   mayNamePerson,
+  namesLateWork,
   namesSeveralPeople,
   sharedWordOf,
 } from './generic-name.ts'
@@ -165,7 +166,7 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
     const owner = ownerOf(node, identities.get(node.name))
     if (owner) return { node, owner }
     const inside = contentsOf(node)
-    if (inside && (sections.includes(node) || holdsStudents(inside)))
+    if (inside && (sections.includes(node) || holdsStudents(inside) || isLateSection(node)))
       return itemsOfClass(inside, onNote, true)
     if (inside && node === source) return itemsOfClass(unwrapped(inside), onNote, true)
     const hasGenericName = generic.includes(node) && !hasScriptName(node.name)
@@ -240,6 +241,12 @@ export function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
     new Set(names).size === names.length &&
     2 * sections.filter((students) => students.length > 1).length >= sections.length
   )
+}
+
+/** Whether it is a folder or zip file such as `late`, with work that is named after people. */
+export function isLateSection(node: TreeNode): boolean {
+  const inside = namesLateWork(node.name) ? contentsOf(node) : null
+  return inside !== null && visibleChildren(inside).some(({ name }) => mayNamePerson(stemOf(name)))
 }
 
 /** Whether a folder is a download or holds one: it has students that a platform named, or several clones. */

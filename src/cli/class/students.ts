@@ -18,6 +18,7 @@ import {
   type Item,
   isClone,
   isDividedIntoSections,
+  isLateSection,
   itemsOf,
   type OnNote,
   type Owner,
@@ -117,7 +118,7 @@ function rootsOf(args: readonly string[]): TreeNode[] {
     const items = itemsOf(folder, () => {}, true).filter(rowOwnerOf)
     const rows = items.flatMap(({ node, owner }) => {
       const { rows } = submissionsIn([node])
-      // Several scripts in a folder such as `late` may be several students', so an argument that names them stays.
+      // Several scripts in one folder may be several students', so an argument that names them stays.
       return rows.length === 1 || owner?.platform ? rows : []
     })
     return inside.filter((root) => rows.some(({ path }) => isWithin(path, root.path)))
@@ -169,13 +170,18 @@ function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote): Item[] {
   const found = roots.map((root): Argument => {
     const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
     const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
-    const items = owner || !isContainer(root) ? [whole] : itemsOf(root, onNote, roots.length === 1)
+    const items =
+      owner || !isContainer(root) ? [whole] : itemsOf(root, onNote, roots.length === 1 || isLateSection(root))
     return { root, owner: whole.owner, items }
   })
   const isClass = classTestFor(found, onNote)
   return found.flatMap((argument) => {
     const { root, owner, items } = argument
-    const isOpened = roots.length === 1 || items.some(({ owner }) => owner?.platform) || isClass(argument)
+    const isOpened =
+      roots.length === 1 ||
+      items.some(({ owner }) => owner?.platform) ||
+      isClass(argument) ||
+      isLateSection(root)
     if (!isOpened && isFolderNode(root) && isClone(root))
       return withoutNamedApart([{ node: root, owner }], root, roots)
     // In `class/*`, the argument names the student better than a folder inside it does.
@@ -308,7 +314,7 @@ function doubtAbout({ owner, items }: HandIn, submissions: readonly StudentFile[
   const problem = [
     `${first.path} and ${second.path} are different attempts, and their names may be two students'.`,
     `If so, ${wayToSeparate(owner, first.path, second.path)}.`,
-    "If they are one student's, keep the script that counts, and move the rest into a folder called old beside it.",
+    "If they are one student's, keep one script. Move the rest out of the class's folder to grade only that one, or into a folder called old beside it to let the best count.",
   ].join(' ')
   return fileOf({ path: first.path, problem, obstacle: 'unclear author' }, items[0] as OrderedItem)
 }

@@ -68,7 +68,10 @@ export async function prepareSheet(
   const print = (matched: readonly Result[]): Filled => {
     const results = matched.map((result) => ({
       ...result,
-      doubt: doubtAboutZero(result, matched) ?? conflictIn(column, result),
+      doubt:
+        doubtAboutZero(result, matched) ??
+        doubtAboutBetterWork(result, matched) ??
+        conflictIn(column, result),
     }))
     const filled = results.filter(isFilled)
     const empty = filled.filter((result) => NO_MARK.test(cellOf(result, column)))
@@ -132,6 +135,16 @@ function doubtAboutZero(result: Result, all: readonly Result[]): string | undefi
   return `${row.file} has no script, but only a platform's whole download shows that they handed in nothing else`
 }
 
+/** Whether work that came in another way counts, such as a late script, is for the teacher to decide. */
+function doubtAboutBetterWork(result: Result, all: readonly Result[]): string | undefined {
+  if (!isFilled(result)) return undefined
+  const unmatched = all.filter(({ problem, student }) => problem && !student.platform && !student.isExtra)
+  const better = unmatched.find(
+    (other) => passedCount(other.row) > passedCount(result.row) && mayBelongTo(other, entryOf(result)),
+  )
+  return better && `${result.row.file} would get ${result.mark}, but ${better.row.file} may be theirs too`
+}
+
 /** A sheet does not say who entered a mark, so any may be the teacher's own. */
 function conflictIn(column: number, result: Result): string | undefined {
   if (!isFilled(result)) return undefined
@@ -193,9 +206,11 @@ function describeRest(results: readonly Result[], roster: Roster): string {
     return `${entry.label}: ${mayHaveOne ? 'a submission below may be theirs' : 'no submission found'}`
   })
   const unmatched = results.flatMap((result) => {
-    const { row, mark, problem } = result
+    const { student, row, mark, problem } = result
     const facts = [
       labelOf(row.student, row.studentId),
+      // Without a platform's id, only the path tells two submissions of one name apart.
+      ...(student.platform || row.file === row.student ? [] : [row.file]),
       ...(row.limit ? [] : [hasNoScript(result) ? 'no script' : `mark ${mark}`]),
       ...notesOf(row),
     ]

@@ -39,7 +39,7 @@ test.each([
   [['A/code/ada.js', 'A/code/bob.js', 'B/code/cy.js']],
   [['A/j.smith/g.js', 'A/j.jones/g.js', 'B/cy.js']],
   [['A/wei/g.js', 'A/bob/g.js', 'B/wei/g.js']],
-  [['late/bob.js', 'late/cy.zip', 'ada.js']],
+  [['A/bob.js', 'A/cy.zip', 'ada.js']],
   [['ada/first/g.js', 'ada/second/g.js', 'bob/lab/g.js']],
   [['class/ada.js', 'class/bob.js', 'solution.js']],
   [['lab_3_2701_ada.js', 'lab_3_2702_bob.js', 'hw_1_2703_cy.js']],
@@ -80,6 +80,7 @@ test.each([
   [['ada/heartbeat.js', 'ada/diagrams/a.pdf'], 1],
   [['ada/gossip.js', 'ada/swim.js'], 2],
   [['ada/gossip.js', 'ada/cy.zip'], 2],
+  [['ada/gossip.js', 'ada/late/swim.js'], 2],
   [['ada/swim1.js', 'ada/swim2.js'], 2],
   ...['gossip', 'swim'].flatMap((stem) =>
     [`${stem} (1)`, `${stem}2`, `${stem} - 副本`, `${stem} - Kopie`, 'dist/bundle', 'tests/check'].map(
@@ -124,10 +125,35 @@ test('the way out for several students gives each their own mark', async () => {
   expect(await marksOf(folder, join(folder, 'A'), join(folder, 'B'))).toBe('ed 5, ada 1, bob 2, cy 3, di 4')
 })
 
-test('the way out for one student gives one mark', async () => {
+test('the ways out for one student let the best script count, or the one that is kept', async () => {
   const folder = classWith(['ada/first.js', 'ada/second.js', 'bob/g.js'])
-  expect((await gradeInPlace([folder])).stdout).toContain('move the rest into a folder called old')
+  expect((await gradeInPlace([folder])).stdout).toContain(
+    "out of the class's folder to grade only that one, or into a folder called old beside it to let the best count",
+  )
   mkdirSync(join(folder, 'ada/old'))
-  renameSync(join(folder, 'ada/first.js'), join(folder, 'ada/old/first.js'))
+  renameSync(join(folder, 'ada/second.js'), join(folder, 'ada/old/second.js'))
   expect(await marksOf(folder)).toBe('ada 2, bob 3')
+  renameSync(join(folder, 'ada/old'), join(folderWith({}), 'old'))
+  expect(await marksOf(folder)).toBe('ada 1, bob 3')
+})
+
+test('a student’s zip file beside their folder counts if it is better', async () => {
+  expect(await marksOf(classWith(['cy/gossip.js', 'cy.zip', 'ada/g.js']))).toBe('ada 3, cy 2')
+})
+
+test.each([
+  [['late/cy.js'], 'cy 3'],
+  [['late/cy.js', 'late/dee.pdf'], 'cy 3, dee -'],
+  [['late/dee.pdf'], 'dee -'],
+  [['Late submissions/cy.js', 'Late submissions/dee.zip'], 'cy 3, dee 4'],
+  [['resubmissions/ada.js'], 'ada 3'],
+  [['extensions/cy/gossip.js'], 'cy 3'],
+  [['补交/张三.js'], '张三 3'],
+  [['late/gossip.js'], 'late 3'],
+  [['latesha/swim.js'], 'latesha 3'],
+])('beside the class, %j gives the rows %s', async (names, marks) => {
+  const folder = classWith(['ada/g.js', 'bob/g.js', ...names])
+  const sorted = (rows) => rows.split(', ').sort()
+  for (const path of [folder, join(folder, '*')])
+    expect(sorted(await marksOf(path))).toEqual(sorted(`ada 1, bob 2, ${marks}`))
 })

@@ -125,6 +125,24 @@ test.each<[Files, RegExp]>([
   expect(stderr).toMatch(reason)
 })
 
+test.each([
+  ['Student One/g.js', 'late/Student One.js'],
+  ['Student One/g.js', 'late/Student One (2).js'],
+  ['Student One/g.js', 'by email/Student One.js'],
+  [`${ONE}/g.js`, 'late/Student One.js'],
+])('the mark for %s is not written beside a better %s, and both are named', async (first, second) => {
+  const files = { [first]: SIX, [second]: ALL, 'Student Two.js': SIX }
+  const { text, stderr } = await fill(MOODLE, files, '--column', 'Grade')
+  expect(text).toBe(MOODLE.replace(/(two@.*?),,/, '$1,66.67,'))
+  for (const path of [first, second]) expect(stderr).toContain(join(path))
+})
+
+test('a student who only handed in late gets their mark', async () => {
+  const files = { [`${ONE}/g.js`]: ALL, 'late/Student Two.js': SIX }
+  const { text } = await fill(MOODLE, files, '--column', 'Grade')
+  expect(text).toBe(MOODLE.replace(',,', ',100,').replace(/(two@.*?),,/, '$1,66.67,'))
+})
+
 test('a script that fails every test gets 0, also without a platform', async () => {
   const { text } = await fill(MOODLE, { 'Student One.js': scriptThat('passes 0') }, '--column', 'Grade')
   expect(text).toBe(MOODLE.replace(',,', ',0,'))
@@ -198,7 +216,9 @@ test('namesakes are not said to have handed in nothing, and an unfilled sheet is
   const sheet = 'Student,ID,Lab\n"Li, Wei",1,\n"Li, Wei",2,\n'
   const { text, stderr, code } = await fill(sheet, { 'Wei Li.js': ALL }, '--column', 'Lab')
   expect(stderr).toContain('Li, Wei (2): a submission below may be theirs')
-  expect(stderr).toMatch(/Wei Li, mark 9: several rows fit this name\nerror: No row was filled\.$/)
+  expect(stderr).toMatch(
+    /Wei Li, .*Wei Li\.js, mark 9: several rows fit this name\nerror: No row was filled\.$/,
+  )
   expect([text, code]).toEqual([sheet, 1])
 })
 
