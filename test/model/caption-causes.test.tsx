@@ -128,7 +128,7 @@ describe('a wrong clock', () => {
     [
       [offset(-3000)],
       200,
-      'n2’s clock is 3 s behind, so its timestamps look older to the others. 4 of 4 running peers wrongly presume it dead.',
+      'n2’s clock is 3 s behind, so it has no newer timestamp to send. 4 of 4 running peers wrongly presume it dead.',
     ],
     [
       [offset(-3000), ...kills(130, 3)],
@@ -366,4 +366,24 @@ test('a crash is undetected again once the node’s last message has brought its
   const run = open([...kills(40, 4), restart(140, 4), ...kills(141, 4)])
   await drawAt(run, 170)
   expect(latestDetection(run)).toMatchObject({ ms: null, counts: { believers: 4 } })
+})
+
+test('under heartbeat counters, a list’s time is that of its local times, which an offset does not move', async () => {
+  const run = open([offset(6000)], under('heartbeats'))
+  await drawAt(run, 180)
+  expect(plain(markupOf(<MemberList run={run} observer={2} />, en))).toContain('believes at 4.50 s')
+})
+
+test('a clock that was set back holds the timestamp only until it has caught up', async () => {
+  const run = open([offset(-1000)])
+  expect(await captionAt(run, 120)).toContain('1 s behind, so it has no newer timestamp to send.')
+  expect(await captionAt(run, 200)).toContain('1 s behind, so its timestamps look older to the others.')
+})
+
+test('Redis is said to keep FAIL after a restart, and does so for twice the timeout', async () => {
+  const run = open([...kills(50, 4), restart(120, 4)], { protocol: 'redis', params: { nodeTimeoutMs: 4000 } })
+  expect(await captionAt(run, 160)).toBe(
+    'n4 is back, but 4 of 4 nodes still mark it FAIL. Redis keeps that mark for at least twice the timeout.',
+  )
+  expect(await captionAt(run, 300)).not.toContain('FAIL')
 })

@@ -38,7 +38,7 @@ export interface Failures extends Stopped {
 }
 
 /** `refused` is a clock so far ahead that its timestamps are rejected, and `fast` one that times heartbeats. */
-export type ClockEffect = 'ahead' | 'behind' | 'refused' | 'fast'
+export type ClockEffect = 'ahead' | 'behind' | 'held' | 'refused' | 'fast'
 
 /** The wrong verdicts between a node and its running peers. */
 export interface Accusations {
@@ -145,13 +145,16 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
         `The sides are one cluster again, ${seconds(ms)} after the network healed.`,
       back: (node: number, behind: number, others: number): string =>
         `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} ${plural(behind, 'does', 'do')} not know that.`,
+      /** In Redis Cluster, hearing from a member does not clear its FAIL at once. */
+      backButHeld: (node: number, behind: number, others: number): string =>
+        `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} still ${plural(behind, 'marks', 'mark')} it FAIL. Redis keeps that mark for at least twice the timeout.`,
       /** Names a node, and says so if its outage is no failure. */
       alone: (node: number): string => `${nodeName(node)} is the only running node.`,
       uncounted: (paused: readonly number[]): string =>
         `${named(paused, 'nodes')} ${are(paused.length)} paused, and not counted.`,
       noGoodbye: 'This protocol sends no goodbye.',
       removed: (node: number, removed: number, others: number): string =>
-        `${nodeName(node)} is down, and ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its entry.`,
+        `${nodeName(node)} is down, and ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its entry.${removed < others ? ' The rest presume it dead.' : ''}`,
       resumed: (node: number, expired: number): string =>
         `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and presumed ${plural(expired, 'that member', 'those members')} dead.`,
       resumedBriefly: (node: number, expired: number): string =>
@@ -223,6 +226,7 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
         const result = {
           ahead: 'the others’ timestamps look older to it',
           behind: 'its timestamps look older to the others',
+          held: 'it has no newer timestamp to send',
           refused: 'the others reject its timestamps',
         }
         return `${clock} is ${skew(aheadMs)}, so ${result[effect]}.`

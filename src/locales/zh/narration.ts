@@ -100,10 +100,13 @@ export const zhNarration = ({
       calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
       reunited: (ms) => `网络恢复连通 ${seconds(ms)}后，各分区重新合为一个集群。`,
       back: (node, behind, others) => `${nodeName(node)} 已恢复，但 ${share(behind, others)}不知道。`,
+      backButHeld: (node, behind, others) =>
+        `${nodeName(node)} 已恢复，但 ${share(behind, others)}仍将它标为 FAIL。Redis 至少保留该标记两倍超时的时间。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
       uncounted: (paused) => `${named(paused, '个节点')}已暂停，未计入。`,
       noGoodbye: '此协议不发送离开通知。',
-      removed: (node, removed, others) => `${nodeName(node)} 已宕机，${share(removed, others)}已将它移除。`,
+      removed: (node, removed, others) =>
+        `${nodeName(node)} 已宕机，${share(removed, others)}已将它移除${removed < others ? '，其余节点判定它失效' : ''}。`,
       resumed: (node, expired) =>
         `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是判定这些成员失效。`,
       resumedBriefly: (node, expired) =>
@@ -164,6 +167,7 @@ export const zhNarration = ({
         const result = {
           ahead: '其他节点的时间戳在它看来更旧',
           behind: '它的时间戳在其他节点看来更旧',
+          held: '它没有更新的时间戳可发送',
           refused: '其他节点拒收它的时间戳',
         }
         return `${clock}${skew(aheadMs)}，因此${result[effect]}。`

@@ -60,7 +60,10 @@ function readWallClock({ run, lists }: Source, node: number, focus: number): Wro
   if (Math.abs(aheadMs) < MIN_SKEW_MS || peers.length === 0) return null
   const maxFutureMs = Number(run.schedule.scenario.params.maxFutureMs)
   const isRefused = maxFutureMs > 0 && aheadMs > maxFutureMs
-  const direction = aheadMs < 0 ? 'behind' : 'ahead'
+  // A node never lowers its own timestamp.
+  const isHeld = !run.samples && lists.stamp(node, node) > run.schedule.clockOf(node).at(tick)
+  const behind = isHeld ? 'held' : 'behind'
+  const direction = aheadMs < 0 ? behind : 'ahead'
   const effect = isRefused ? 'refused' : direction
   const isAccuser = effect === 'ahead'
   // A large cluster records only the beliefs about its focus member.

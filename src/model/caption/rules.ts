@@ -186,9 +186,11 @@ const RULES = [
   }),
 
   // Wrong verdicts.
-  rule('member-back', 'simulated', ({ comeback }, t) => {
+  rule('member-back', 'simulated', ({ run, counts, comeback }, t) => {
     const back = comeback()
-    return back && t.narration.back(back.member, back.behind, back.observers)
+    const isHeld =
+      presenterFor(run.protocol).countsReports && back?.member === counts.node && counts.suspicious === 0
+    return back && t.narration[isHeld ? 'backButHeld' : 'back'](back.member, back.behind, back.observers)
   }),
 
   // A cut link that has not split the network

@@ -4,14 +4,14 @@ import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
 import { importantFirst } from '../../model/lists/row-order.ts'
-import { describeStamp } from '../../model/presenters/stamps.ts'
+import { describeStamp, isTimestamp } from '../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../model/read-lists.ts'
-import { skewMsAt } from '../../model/simulated/clock-skew.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { EntryHeadings, EntryRow, useFirstRows } from './entry-cells.tsx'
@@ -37,14 +37,17 @@ export function MemberList({ run, observer, isUnseen }: Props) {
   const ordered = isRanked ? importantFirst(all, (member) => lists.belief(observer, member), focus) : all
   const [members, more] = useFirstRows(run, ordered, isRanked && !isUnseen)
   if (list === null) return <p className="note">{t.later.loading}</p>
-  const caption = skewMsAt(run, observer, frame.tick) === 0 ? t.members.caption : t.members.captionByClock
+  // The caption's time is on the clock that the entries use. Only timestamps come from the wall clock.
+  const { clockOf, monotonicOf, timeBase } = run.schedule
+  const nowMs = (isTimestamp(protocol) ? clockOf : monotonicOf)(observer).at(frame.tick)
+  const caption = nowMs === clockAt(frame.tick, timeBase) ? t.members.caption : t.members.captionByClock
   return (
     <>
       {list.summary && <p className="note figure">{list.summary}</p>}
       {/* To a screen reader, a new table is one change, and a patched one is several for each row. */}
       <table className="member-list" key={isUnseen ? `${observer} ${frame.tick}` : undefined}>
         <caption>
-          <Names>{caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}</Names>
+          <Names>{caption(observer, t.format.seconds(nowMs))}</Names>
         </caption>
         <EntryHeadings first={t.members.member} headings={lists.headings} />
         <tbody>

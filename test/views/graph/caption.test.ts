@@ -212,7 +212,11 @@ describe.each(someOf(WORKER_REGISTRY.protocols.filter(detectsFailures), 3).map((
           /^n3 is down, and (\d) of 5 nodes presumes? it dead\.(?: All at once.*)?$/,
           () => [count(STALE, DEAD, REMOVED)],
         ],
-        [/^n3 is down, and (\d) of 5 nodes ha\w+ removed its entry\.$/, () => [count(REMOVED)]],
+        [/^n3 is down, and (5) of 5 nodes have removed its entry\.$/, () => [count(REMOVED)]],
+        [
+          /^n3 is down, and ([1-4]) of 5 nodes ha\w+ removed its entry\. The rest presume it dead\.$/,
+          () => [count(REMOVED)],
+        ],
       ]
       for (let tick = 5; tick < 600; tick += 5) {
         await drawAt(run, tick)
