@@ -35,7 +35,7 @@ const ASSIGNED = /(?<![\w{])(\w+)["']?(?:[ \t]*[=:][ \t]*["']?\d|\s+value(?:From
 const ALONE = new RegExp(`^[ \\t]*${PLACEHOLDER}[ \\t]*$`, 'gm')
 
 /** Drops a template's statements, so that all of its branches count, and marks the values that it fills in. */
-export function withoutTemplates(text: string): string {
+export function withPlaceholders(text: string): string {
   const isHocon = text.includes('failure-detector')
   const assigned = new Set(Array.from(withoutComments(text).matchAll(ASSIGNED), ([, name]) => name))
   return text
@@ -48,8 +48,10 @@ export function withoutTemplates(text: string): string {
       if (!isHocon || !expression.startsWith('$')) return PLACEHOLDER
       return isSet ? expression.replace('?', '') : expression
     })
-    .replace(ALONE, '')
 }
+
+/** Also drops the placeholders that fill a line, which no parser would accept. */
+export const withoutTemplates = (text: string): string => withPlaceholders(text).replace(ALONE, '')
 
 /** A comment that stands for a line of a template. */
 export const TEMPLATE_LINE = '#TEMPLATE'

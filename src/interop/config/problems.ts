@@ -20,6 +20,8 @@ export type ConfigError =
       readonly code: 'variable-block' | 'loki-or-tempo' | 'unnamed-memberlist' | 'serf-profile' | 'tcp-pings'
       readonly line: number
     }
+  /** `pool` is the `id` of the only system that it affects. */
+  | { readonly code: 'template'; readonly line: number; readonly pool?: string }
   | { readonly code: 'two-clusters'; readonly line: number; readonly otherLine: number }
   | AtSetting<'bad-value' | 'out-of-range' | 'placeholder' | 'unread' | 'conditional'>
   | (AtSetting<'conflict'> & { readonly otherLine: number })

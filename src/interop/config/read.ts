@@ -18,6 +18,7 @@ import { grafanaOwnerOf, grafanaProductsIn, guessProduct } from './products.ts'
 import { isSpreadOverStrings, withoutProgram } from './program.ts'
 import { namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
+import { findTemplated } from './templates.ts'
 import { findInclude, findOperator, findOtherDetector, findVariableBlock, reportUnread } from './unread.ts'
 import { parseValue } from './values.ts'
 import { findTwoWrappers, wrapperIn, wrapperOf } from './wrappers.ts'
@@ -154,7 +155,11 @@ export function readConfig(input: string, chosenId?: string): Config {
   )
   // A variable may turn out not to matter: see `errorsFor`.
   if (errors.every(({ code }) => code === 'placeholder'))
-    errors.push(...findTwoCharts(written), ...findConditional(written, original, templateBranches(original)))
+    errors.push(
+      ...findTwoCharts(written),
+      ...findConditional(written, original, templateBranches(original)),
+      ...findTemplated(detected, written, original),
+    )
   const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)
   if (mayBeTempo && !isNamed && lacksTempoSetting(ofLoki)) {
     const line =
@@ -219,7 +224,10 @@ export function readingOf({ systems }: Config, system: System): FoundSystem | un
 /** Returns the errors that stop the advice on a system. A variable in the settings of another system does not. */
 export function errorsFor(config: Config, system: System | undefined): readonly ConfigError[] {
   const own = system && readingOf(config, system)?.system
-  return config.errors.filter((error) => !own || error.code !== 'placeholder' || error.system === own)
+  return config.errors.filter((error) => {
+    if (error.code === 'template') return !system || (error.pool ?? system.id) === system.id
+    return !own || error.code !== 'placeholder' || error.system === own
+  })
 }
 
 /** Returns the system that a configuration is for, if that rules out advice on `system`. */

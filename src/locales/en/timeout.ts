@@ -102,6 +102,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
           'this selects a failure detector that is not modelled. To get advice for the default, φ accrual, delete the line.',
         operator:
           'this operator sets cluster-node-timeout itself, whatever spec.config says. Give the output of CONFIG GET cluster-node-timeout instead.',
+        template:
+          'the template may write gossip settings here. Give the file that it produces, or replace this line with the settings in use.',
         'variable-block': 'this block of settings comes from a variable. Write out the settings in use.',
         'loki-or-tempo':
           'this setting may belong to Loki or to Tempo, whose defaults differ. Give the configuration of only one of them.',
