@@ -91,7 +91,13 @@ test.each([
   'loaded user bob on >«cluster» ~*',
   '登录失败，密码：«芝麻开门»，口令是«123»，密钥=«cluster» 令牌 «gossip»',
   '{"密码":"«芝麻开门»","用户":"bob"}',
+  'failed: password for user admin is "«master»"',
+  'login failed, the password for root is «admin», retrying',
+  'new passphrase set to «default cluster»',
+  '{"msg":"the secret was «open door»","user":"bob"}',
   // Nothing in these is secret.
+  'token is expired, cannot renew token due to timeout',
+  'Nodes /10.0.0.1 and /10.0.0.2 have the same token 17. /10.0.0.2 is the new owner',
   'node 6f1c7e1a-52b4-4c1e-9d3a-0a1b2c3d4e5f at akka://shop@10.0.0.2:2551 is 07c37dfeb235213a872192d90877d0cd55635b91',
   'seeds akka://shop@10.0.0.2:2551,akka://shop@10.0.0.3:2551 and akka://shop@web-1:2551/user/a@b',
   'seeds [akka://shop@10.0.0.2:2551->akka://shop@10.0.0.3:2551] own tokens {-92, 17}',

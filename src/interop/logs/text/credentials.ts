@@ -44,6 +44,8 @@ const PATTERNS = [
   String.raw`(?<before>cookie${ASSIGN})[\w.-]+=[^\s"';]*(?:; ?[\w.-]+=[^\s"';]*)*`,
   // Without a sign between them, only a letter with a digit tells a value from the next word.
   String.raw`(?<before>(?<![a-z])(?:passw(?:or)?d|passphrase|token|(?:api|access|secret)[_ -]?key|client_secret|bindpw)\s(?:is )?)${RANDOM}[\w+/=!@#$%^*-]{6,}`,
+  // In prose, as in "the password for root is admin", the rest of the clause.
+  String.raw`(?<before>(?<![a-z])(?:passw(?:or)?d|passphrase|secret|token)(?: (?:[^\s,;]{0,63}[^\s,;.])){0,4}? (?:is|was|(?<!due )to):? )${NO_SECRET}(?:${QUOTED}|${BARE}(?: ${BARE})*)`,
   // Consul's block of ACL tokens, whose keys are only roles.
   String.raw`(?<before>\btokens(?:${QUOTE})?\s*[=:]?\s*\{)(?=\s*(?:${QUOTE})?[a-z])[^}]+`,
   // A plain `key` is usually a cache's or a KV store's.
