@@ -15,7 +15,7 @@ import { redisHostNames } from '../interop/logs/members/identify.ts'
 import { unmatchedHosts } from '../interop/logs/members/unmatched.ts'
 import { LOG_SYSTEMS, poolName } from '../interop/logs/parsing/systems.ts'
 import type { Logs } from '../interop/logs/read.ts'
-import { isoOf, lacks } from '../interop/logs/time/time.ts'
+import { isoOf, lacks, ZONE_STEP_MS } from '../interop/logs/time/time.ts'
 import { enLogFindings } from '../locales/en/log-findings.ts'
 import { enLogs } from '../locales/en/logs.ts'
 import { createFormat } from '../locales/format.ts'
@@ -205,8 +205,12 @@ function zoneNote(result: Result): string[] {
   if (line === undefined) return []
   const names = zonesNeeded(result)
   const each = names.length > 1 ? ` Do the same for ${messages.logFindings.names(names.slice(1))}.` : ''
+  const isMoved = [...(result.corrections.offsetsMs?.values() ?? [])].some(
+    (ms) => Math.abs(ms) >= ZONE_STEP_MS,
+  )
+  const moved = isMoved ? ' For a host with --offset, give the zone of its corrected times.' : ''
   return [
-    `Lines such as ${line.file}:${line.number} are not quoted, because their hour depends on an unknown time zone. Add --zone "${names[0]}=OFFSET".${each}`,
+    `Lines such as ${line.file}:${line.number} are not quoted, because their hour depends on an unknown time zone. Add --zone "${names[0]}=OFFSET".${each}${moved}`,
   ]
 }
 

@@ -128,6 +128,15 @@ function wayOut(doubt: TimeDoubt, { shortest }: HostNames): string[] {
     }
     case 'year':
       return ['Add --year with the year in which the logs begin.']
+    case 'zone-gap': {
+      const flags = doubt.names.map(
+        (host) => `--offset ${quoted(shortest(host))}=${-doubt.aheadMinutes / 60}h`,
+      )
+      return [
+        `If that is right, add ${flags.join(' ')} to use the other logs' clock.`,
+        "For times in UTC, give every host's zone with --zone instead.",
+      ]
+    }
     case 'zone':
     case 'zone-name': {
       const offset = doubt.fittingMinutes === undefined ? 'OFFSET' : spellZoneOffset(doubt.fittingMinutes)

@@ -271,6 +271,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `The time zone ${name} at ${place} is ambiguous or unknown.${fitting ? ` The other logs suggest ${fitting}.` : ''}`,
         zone: (place: string, fitting?: string): string =>
           `The time at ${place} is in an unknown time zone, and ${fitting ? `as UTC it contradicts the other logs. They suggest ${fitting}.` : 'no other log shows that it is UTC.'}`,
+        zoneGap: (place: string, aheadMs: number): string =>
+          `The time at ${place} seems to be ${longDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the other logs. No time has a zone, so the logs show only this difference.`,
         year: (place: string): string =>
           `The time at ${place} has no year. An outage lasts from February until then, so it is a day longer in a leap year.`,
         clock: (place: string, host: string, accuser: string, gapMs: number): string =>

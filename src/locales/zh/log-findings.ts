@@ -175,6 +175,8 @@ export const zhLogFindings = (format: Format): Messages => {
           `${place} 的时区 ${name} 有歧义或无法识别。${fitting ? `从其他日志看，它可能是 ${fitting}。` : ''}`,
         zone: (place, fitting) =>
           `${place} 的时间所在时区不明，${fitting ? `按 UTC 处理会与其他日志矛盾。从其他日志看，它可能是 ${fitting}。` : '其他日志也无法表明它是 UTC。'}`,
+        zoneGap: (place, aheadMs) =>
+          `${place} 的时间似乎比其他日志${aheadMs > 0 ? '快' : '慢'} ${longDuration(Math.abs(aheadMs))}。所有时间都没有时区，因此从日志只能看出这个差值。`,
         year: (place) => `${place} 的时间没有年份。有一次中断从 2 月持续到此时，在闰年会多出一天。`,
         clock: (place, host, accuser, gapMs) =>
           `在 ${place}，${host} 对一次怀疑作出了反应，比 ${accuser} 记录这次怀疑早 ${longDuration(gapMs)}。可能是两者的时钟至少相差这么多，也可能是两次不同的中断。`,

@@ -123,7 +123,7 @@ export interface Incident {
   readonly system: LoggedSystem
   /** No line has a date, so the dates of the times mean nothing. */
   readonly undated?: true
-  /** Neither a line nor the user gave a time zone, so the times are as logged, and need not be in UTC. */
+  /** No line has a time zone and some host's was not given, so the times are as logged, and need not be in UTC. */
   readonly unzoned?: true
   readonly members: readonly LoggedMember[]
   /** In order of time. */

@@ -125,12 +125,30 @@ describe('zones', () => {
   test('hosts without zones are refused only if they log one outage a zone apart, and are named together', async () => {
     const [alder, local] = [outage('2026/03/04 09:10:#'), outage('2026/03/04 17:10:#')]
     expect((await read({ alder, birch: local, elm: local })).stderr).toContain(
-      '--zone birch=+08:00 --zone elm=+08:00',
+      '--offset birch=-8h --offset elm=-8h',
     )
     expect((await read({ alder, birch: local }, '--zone=birch=+8')).outages).toEqual(ONE)
     expect((await read({ alder, birch: outage('2026/03/04 17:22:#') })).outages).toHaveLength(2)
     const both = [...alder, ...local]
     expect((await read({ alder: both, birch: both })).outages).toHaveLength(2)
+  })
+
+  test('a difference between hosts without zones does not make their times UTC', async () => {
+    const hosts = {
+      alder: outage('2026/03/04 09:10:#'),
+      birch: outage('2026/03/04 17:10:#'),
+      cedar: ['2026-03-04T09:09:58+0100 cedar kernel: Out of memory: Killed process 812'],
+    }
+    expect((await read(hosts)).stderr).toMatch(/8.h ahead of the other logs.*only this difference/)
+    for (const flag of ['--offset=birch=-8h', '--zone=birch=+08:00']) {
+      const { report, outages } = await read(hosts, flag)
+      expect([outages, report.times, report.zonesNeeded[0]]).toEqual([ONE, 'as-logged', 'alder'])
+    }
+    for (const flags of [['--zone=birch=+09:00'], ['--offset=birch=-8h', '--zone=birch=+01:00']]) {
+      const { report, outages } = await read(hosts, '--zone=alder=+01:00', ...flags)
+      expect([outages, report.times]).toEqual([[['2026-03-04T08:10:00.000Z', 30_000]], 'utc'])
+      expect(report.outages[0].otherLines[0].text).toContain('Out of memory')
+    }
   })
 
   test('a time without a zone is refused beside UTC if nothing confirms it', async () => {

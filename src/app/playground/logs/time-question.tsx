@@ -22,6 +22,13 @@ interface Choices {
   readonly answers: readonly { readonly label: string; readonly change: Corrections }[]
 }
 
+function zoneAnswers(names: readonly string[]): Choices['answers'] {
+  return ZONE_OFFSETS.map((minutes) => ({
+    label: `UTC${spellZoneOffset(minutes)}`,
+    change: { zones: new Map(names.map((name) => [name, minutes])) },
+  }))
+}
+
 /** Null if only other logs can settle the doubt. */
 function choicesFor(doubt: TimeDoubt, { logs, logFindings }: Messages): Choices | null {
   switch (doubt.kind) {
@@ -35,13 +42,15 @@ function choicesFor(doubt: TimeDoubt, { logs, logFindings }: Messages): Choices 
       }
     case 'zone':
     case 'zone-name':
-      return {
-        label: logs.zoneOf(logFindings.names(doubt.names)),
-        answers: ZONE_OFFSETS.map((minutes) => ({
-          label: `UTC${spellZoneOffset(minutes)}`,
-          change: { zones: new Map(doubt.names.map((name) => [name, minutes])) },
-        })),
+      return { label: logs.zoneOf(logFindings.names(doubt.names)), answers: zoneAnswers(doubt.names) }
+    case 'zone-gap': {
+      const [hosts, ms] = [logFindings.names(doubt.names), -doubt.aheadMinutes * 60_000]
+      const shift = {
+        label: ms > 0 ? logs.shift(hosts, ms) : logs.shiftBack(hosts, -ms),
+        change: { offsetsMs: new Map(doubt.names.map((name) => [name, ms])) },
       }
+      return { label: logs.zoneOf(hosts), answers: [shift, ...zoneAnswers(doubt.names)] }
+    }
     case 'clock': {
       const { behind, ahead, gapMs } = doubt
       const offset = (host: string, ms: number): Corrections => ({ offsetsMs: new Map([[host, ms]]) })

@@ -29,6 +29,8 @@ export type TimeDoubt = { readonly line: LogLine } & (
       readonly names: readonly string[]
       readonly fittingMinutes?: number
     }
+  /** No time has a zone, so the logs show only that the hosts in `names` are `aheadMinutes` ahead of the others. */
+  | { readonly kind: 'zone-gap'; readonly names: readonly string[]; readonly aheadMinutes: number }
   /** Two clocks seem to be at least `gapMs` apart. The logs do not show which of them is wrong. */
   | { readonly kind: 'clock'; readonly behind: Clock; readonly ahead: Clock; readonly gapMs: number }
   /** The hosts log the same changes at different times. With these offsets they agree, and the outages are others. */
@@ -196,7 +198,10 @@ function hostDoubt(events: readonly Event[], isOpen: (event: Event) => boolean):
   const ofFirst = createTimeline(first)
   const alike = open.filter((own) => ofFirst.compare(own).aheadMinutes === 0 || own === first)
   const [{ line }] = [...markersOf(first), ...first] as [Event]
-  return { kind: 'zone', names: alike.map((own) => (own[0] as Event).host), line, fittingMinutes }
+  const names = alike.map((own) => (own[0] as Event).host)
+  return settled.length === 0 && fittingMinutes !== undefined
+    ? { kind: 'zone-gap', names, line, aheadMinutes: fittingMinutes }
+    : { kind: 'zone', names, line, fittingMinutes }
 }
 
 /** The lines that other hosts log at about the same time: accusations, and the returns that follow them. */

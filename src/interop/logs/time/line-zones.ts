@@ -15,7 +15,7 @@ export interface ZonelessHost {
 }
 
 interface Placement {
-  /** Neither the events nor the user give a zone. */
+  /** No event has a zone, and the user has not given that of every host. */
   readonly unzoned: boolean
   readonly zoneless: readonly ZonelessHost[]
   isPlaced(line: Stamp): boolean
@@ -44,7 +44,8 @@ export function placeInTime(
   // doubts.ts has compared these hosts' times with the others.
   const localHosts = new Set(local.map(({ host }) => host))
   const isAllLocal = local.length === events.length
-  const unzoned = isAllLocal && ![...localHosts].some((host) => zones?.has(host))
+  const undecided = [...localHosts].filter((host) => !zones?.has(host))
+  const unzoned = isAllLocal && undecided.length > 0
 
   const lines = others.flatMap(({ other: { line, time }, host }): Line[] =>
     time ? [{ file: line.file, number: line.number, host, time }] : [],
@@ -58,10 +59,11 @@ export function placeInTime(
 
   // A line that has a zone can be placed once the events have one. Then the lines without a zone need theirs too.
   const sharesZone = new Set([...localHosts].map((host) => zones?.get(host))).size === 1
-  const needsEvents = isAllLocal && sharesZone && unlike.some((line) => !fits(line, true))
+  const asked = sharesZone ? [...localHosts] : undecided
+  const needsEvents = isAllLocal && asked.length > 0 && unlike.some((line) => !fits(line, true))
   const open = lines.filter((line) => !fits(line, unzoned && !needsEvents))
   const needed = new Map<string, readonly Stamp[]>([
-    ...(needsEvents ? [...localHosts].map((host) => [host, []] as const) : []),
+    ...(needsEvents ? asked.map((host) => [host, []] as const) : []),
     ...groupBy(open, ({ time, host }) => time.zone ?? host),
   ])
   return {
