@@ -58,6 +58,8 @@ export function findTemplated(
   }
 
   function mayOverride({ id, settings }: System, index: number, indent: number): boolean {
+    // If the text has no setting of Consul's, their whole block may come from the template.
+    if (id.startsWith('consul')) return indent === 0 && written.length === 0
     const sibling = lines.findIndex((text) => FLAT_LINES[id]?.test(text))
     if (sibling < 0 || indentOf(lines[sibling] ?? '') !== indent) return false
     const later = written.filter(({ entries }) =>

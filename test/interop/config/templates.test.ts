@@ -14,6 +14,7 @@ const errorsOf = (id, text) =>
 test.each([
   ['consul', `datacenter="dc1"\ngossip_lan {\n${LOOP}\n}`, 4],
   ['consul', `datacenter="dc1"\ngossip_lan {\n \${tuning}\n}`, 3],
+  ['consul', 'datacenter="dc1"\n{{ consul_gossip_config }}', 2],
   ['consul-wan', 'datacenter="dc1"\ngossip_wan {\n{% include "wan.j2" %}\n}', 3],
   ['loki', `${LOKI}  {{- toYaml .Values.memberlist | nindent 2 }}`, 4],
   ['loki', `${LOKI}  join_members: [a]\n{{ toYaml .Values.extra | indent 2 }}`, 5],
