@@ -14,5 +14,5 @@ test('Chinese has one unit for short and long times', () => {
 
 test('Chinese says “all” only if all nodes have removed a member', () => {
   expect(zh.narration.removed(3, 4, 4)).toBe('n3 已宕机，4 个节点均已将它移除。')
-  expect(zh.narration.removed(3, 3, 4)).toBe('n3 已宕机，4 个节点中有 3 个已将它移除。')
+  expect(zh.narration.removed(3, 3, 4)).toBe('n3 已宕机，4 个节点中有 3 个已将它移除，其余节点判定它失效。')
 })
