@@ -111,11 +111,14 @@ function wayOut(doubt: TimeDoubt, { shortest }: HostNames): string[] {
   switch (doubt.kind) {
     case 'dates':
       return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
-    case 'clock': {
-      const { behind, ahead, gapMs } = doubt
+    case 'clock':
+    case 'unanswered': {
+      const { kind, behind, ahead, gapMs } = doubt
+      // A reaction before its accusation gives only a minimum.
+      const [orMore, orLess] = kind === 'clock' ? [' or more', ' or less'] : ['', '']
       return [
-        `If ${behind.name} is behind, add ${offsetFlag(behind.host, gapMs)} or more.`,
-        `If ${ahead.name} is ahead, add ${offsetFlag(ahead.host, -gapMs)} or less.`,
+        `If ${behind.name} is behind, add ${offsetFlag(behind.host, gapMs)}${orMore}.`,
+        `If ${ahead.name} is ahead, add ${offsetFlag(ahead.host, -gapMs)}${orLess}.`,
         `If both clocks are right, add ${offsetFlag(behind.host, 0)}.`,
       ]
     }

@@ -277,6 +277,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `The time at ${place} has no year. An outage lasts from February until then, so it is a day longer in a leap year.`,
         clock: (place: string, host: string, accuser: string, gapMs: number): string =>
           `At ${place}, ${host} reacts to an accusation ${longDuration(gapMs)} before ${accuser} logs it. Either their clocks differ by at least that much, or these are two outages.`,
+        unanswered: (place: string, behind: string, ahead: string, gapMs: number): string =>
+          `The suspicion at ${place} is neither refuted nor confirmed, but the member refutes one ${longDuration(gapMs)} away from it. Either the clocks of ${behind} and ${ahead} differ by about that much, or these are two outages.`,
         skew: (place: string, clocks: readonly { name: string; offsetMs: number }[]): string =>
           `The hosts log the same changes at different times, as at ${place}, and the outages depend on whose clock is right. The logs suggest that ${names(clocks.map(({ name, offsetMs }) => `${name} is ${longDuration(Math.abs(offsetMs))} ${offsetMs > 0 ? 'behind' : 'ahead'}`))}.`,
         untimed: (place: string): string =>

@@ -180,6 +180,8 @@ export const zhLogFindings = (format: Format): Messages => {
         year: (place) => `${place} 的时间没有年份。有一次中断从 2 月持续到此时，在闰年会多出一天。`,
         clock: (place, host, accuser, gapMs) =>
           `在 ${place}，${host} 对一次怀疑作出了反应，比 ${accuser} 记录这次怀疑早 ${longDuration(gapMs)}。可能是两者的时钟至少相差这么多，也可能是两次不同的中断。`,
+        unanswered: (place, behind, ahead, gapMs) =>
+          `${place} 的怀疑既没有被反驳，也没有被确认，但该成员在相隔 ${longDuration(gapMs)} 处反驳了一次怀疑。可能是 ${behind} 和 ${ahead} 的时钟大约相差这么多，也可能是两次不同的中断。`,
         skew: (place, clocks) =>
           `各主机记录同一变化的时间不同（如 ${place}），中断的次数或时长取决于哪个时钟准确。从日志看，${clocks
             .slice(0, MAX_NAMES + 1)

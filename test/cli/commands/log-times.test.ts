@@ -250,6 +250,42 @@ test('a reaction before a suspicion gives only a minimum, for either clock', asy
   expect(stderr).toMatch(/cedar\.log:2.*--offset cedar=60s or more.*--offset alder=-60s or less.*cedar=0s/)
 })
 
+test('a refutation shortly after the return that it caused is no second outage', async () => {
+  const refuting = (time) => `2026-03-04T${time}Z [WARN] memberlist: Refuting a dead message (from: alder)`
+  expect((await read({ alder: IN_UTC, cedar: [refuting('09:10:34')] })).outages).toEqual(ONE)
+  expect((await read({ alder: IN_UTC, cedar: ['09:10:29', '09:10:44'].map(refuting) })).outages).toHaveLength(
+    2,
+  )
+})
+
+describe('a suspicion without an outcome, near one that was refuted', () => {
+  const suspect = (time) =>
+    `2026-03-04T${time}Z [INFO] memberlist: Suspect cedar has failed, no acks received`
+  const refute = (time, from) =>
+    `2026-03-04T${time}Z [WARN] memberlist: Refuting a suspect message (from: ${from})`
+  const refuted = { alder: [suspect('09:10:00')], cedar: [refute('09:10:01', 'alder')] }
+
+  test('is refused, until an offset says whether the clock is wrong', async () => {
+    const hosts = { ...refuted, birch: [suspect('09:10:21')] }
+    expect((await read(hosts)).stderr).toMatch(
+      /birch\.log:2.* 20.s away.*--offset cedar=20s\..*--offset birch=-20s\..*--offset cedar=0s/,
+    )
+    expect((await read(hosts, '--offset=birch=-20s')).outages).toHaveLength(1)
+    expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
+  })
+
+  test.each([
+    [
+      'it is refuted too',
+      { birch: [suspect('09:10:21')], cedar: [...refuted.cedar, refute('09:10:22', 'birch')] },
+    ],
+    ['a verdict follows', { birch: [suspect('09:10:21'), serf('2026-03-04T09:10:25Z', 'Failed')] }],
+    ['it is minutes later', { birch: [suspect('09:13:00')] }],
+  ])('is a second outage if %s', async (_, hosts) => {
+    expect((await read({ ...refuted, ...hosts })).outages).toHaveLength(2)
+  })
+})
+
 describe('hosts that log the same changes at different times', () => {
   const ahead = outage('2026-03-04T09:11:#Z')
 

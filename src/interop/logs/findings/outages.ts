@@ -281,8 +281,21 @@ function isLate(draft: Draft, step: Indexed, retraction: Indexed | undefined, ru
   if (rules.isDeparture(step) && !draft.isPlanned) return false
   if (retraction && heldMs > EPISODE_GAP_MS && !rules.isRefutation(end)) return false
   const start = firstBetween(rules.startsOf(memberOf(step)), end.timeMs - PROBE_LAG_MS, step.timeMs)
+  // A member comes back only by restarting or refuting. So this is the refutation that was missing, on another clock.
+  if (rules.isRefutation(step) && lacksRefutation(draft, step, rules))
+    return step.timeMs - end.timeMs <= TOGETHER_MS
   const lagMs = draft.isPlanned || (start && !isVerdict) ? RESTART_LAG_MS : PROBE_LAG_MS
   return step.timeMs - end.timeMs <= lagMs
+}
+
+/** Whether an outage has a line from the accuser that a refutation names, but neither a refutation nor a start. */
+function lacksRefutation({ steps }: Draft, refutation: Indexed, rules: Rules): boolean {
+  const starts = rules.startsOf(memberOf(refutation))
+  return (
+    steps.some(({ observer }) => observer === refutation.accuser) &&
+    !steps.some(rules.isRefutation) &&
+    !firstBetween(starts, (steps[0] as Indexed).timeMs, refutation.timeMs)
+  )
 }
 
 /**

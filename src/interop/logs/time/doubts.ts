@@ -3,20 +3,13 @@
  * page asks, because a wrong guess splits an outage in two or changes its length.
  */
 import { groupBy } from '../../../sim/core/lists.ts'
-import { type Incident, isLoggedBelief, type LoggedEvent, type LogLine } from '../../../sim/trace/incident.ts'
-import { EPISODE_GAP_MS, isAccusation } from '../findings/accusations.ts'
-import { type Outage, outagesOf } from '../findings/outages.ts'
-import { type Corrections, correctedEvents, type Summary } from '../incident.ts'
+import { isLoggedBelief, type LogLine } from '../../../sim/trace/incident.ts'
+import { isAccusation } from '../findings/accusations.ts'
+import { type Corrections, correctedEvents } from '../incident.ts'
 import type { Logs } from '../read.ts'
-import { skewsOf } from './skew.ts'
+import { type ClockDoubt, clockDoubtOf, type Reading } from './clock-doubts.ts'
 import { type DateOrder, isoOf, lacks, ZONE_STEP_MS } from './time.ts'
 import { minutesOfName, ZONE_OFFSETS } from './zones.ts'
-
-/** The `id` of a host, and what the report calls it. */
-interface Clock {
-  readonly host: string
-  readonly name: string
-}
 
 export type TimeDoubt = { readonly line: LogLine } & (
   | { readonly kind: 'dates'; readonly orders: readonly DateOrder[] }
@@ -31,23 +24,13 @@ export type TimeDoubt = { readonly line: LogLine } & (
     }
   /** No time has a zone, so the logs show only that the hosts in `names` are `aheadMinutes` ahead of the others. */
   | { readonly kind: 'zone-gap'; readonly names: readonly string[]; readonly aheadMinutes: number }
-  /** Two clocks seem to be at least `gapMs` apart. The logs do not show which of them is wrong. */
-  | { readonly kind: 'clock'; readonly behind: Clock; readonly ahead: Clock; readonly gapMs: number }
-  /** The hosts log the same changes at different times. With these offsets they agree, and the outages are others. */
-  | { readonly kind: 'skew'; readonly clocks: readonly (Clock & { readonly offsetMs: number })[] }
+  | ClockDoubt
   | { readonly kind: 'year' | 'untimed' | 'unordered' }
 )
 
 type Event = ReturnType<typeof correctedEvents>[number]
 
 const MINUTE_MS = 60_000
-
-/** What the logs give if their times are taken as they stand. */
-interface Reading {
-  readonly incident: Incident
-  readonly summary: Summary
-  readonly outages: readonly Outage[]
-}
 
 export function timeDoubtOf(logs: Logs, corrections: Corrections, reading: Reading): TimeDoubt | undefined {
   if (logs.undecidedDates) return { kind: 'dates', ...logs.undecidedDates }
@@ -62,80 +45,8 @@ export function timeDoubtOf(logs: Logs, corrections: Corrections, reading: Readi
     untimedDoubt(logs, events) ??
     pools.map((own) => nameDoubt(own, isOpen) ?? hostDoubt(own, isOpen)).find(Boolean) ??
     (corrections.year === undefined ? leapDayDoubt(events) : undefined) ??
-    skewDoubt(reading, corrections) ??
-    clockDoubt(reading, corrections)
+    clockDoubtOf(reading, corrections)
   )
-}
-
-/** Aligning the clocks changes an outage's length by this much even if they were right, since gossip takes time. */
-const LENGTH_NOISE_MS = 4000
-
-/** Clocks that seem to differ are in doubt only if the number or the length of a member's outages depends on it. */
-function skewDoubt(
-  { incident, summary, outages }: Reading,
-  { offsetsMs }: Corrections,
-): TimeDoubt | undefined {
-  const skews = skewsOf(incident)
-  const clocks = summary.hosts
-    .flatMap(({ id, member }) => {
-      const offsetMs = skews.get(member)
-      return offsetMs ? { host: id, name: incident.members[member]?.name ?? '', member, offsetMs } : []
-    })
-    .sort((a, b) => Math.abs(b.offsetMs) - Math.abs(a.offsetMs))
-  if (clocks.length === 0 || clocks.some(({ host }) => offsetsMs?.has(host))) return undefined
-  const events = incident.events
-    .map((event) => ({ ...event, timeMs: event.timeMs + (skews.get(event.observer) ?? 0) }))
-    .sort((a, b) => a.timeMs - b.timeMs)
-  const aligned = groupBy(outagesOf({ ...incident, events }), ({ member }) => member)
-  const [member] =
-    [...groupBy(outages, (outage) => outage.member)].find(([one, own]) => differ(own, aligned.get(one))) ?? []
-  if (member === undefined) return undefined
-  const lines = incident.events.filter(({ observer }) => observer === clocks[0]?.member)
-  const { line } =
-    lines.find(({ subject, kind }) => subject === member && kind !== 'live') ?? lines.at(-1) ?? {}
-  return line && { kind: 'skew', line, clocks }
-}
-
-function differ(outages: readonly Outage[], others: readonly Outage[] = []): boolean {
-  return (
-    outages.length !== others.length ||
-    outages.some(
-      ({ durationMs = 0 }, index) =>
-        Math.abs(durationMs - (others[index]?.durationMs ?? 0)) > LENGTH_NOISE_MS,
-    )
-  )
-}
-
-/** A reaction that is logged before its accusation counts as another outage. It is one only if the clocks are right. */
-function clockDoubt(
-  { incident, summary, outages }: Reading,
-  { offsetsMs }: Corrections,
-): TimeDoubt | undefined {
-  const { events, members } = incident
-  const clockOf = ({ observer }: LoggedEvent): Clock => ({
-    host: summary.hosts.find(({ member }) => member === observer)?.id ?? '',
-    name: members[observer]?.name ?? '',
-  })
-  const outageOf = (event: number): Outage | undefined =>
-    outages.find(({ evidence }) => evidence.includes(event))
-  for (const { effect, cause, earlyMs } of summary.inversions.slice(0, MAX_COMPARED)) {
-    const [reaction, accusation] = [events[effect], events[cause]] as [LoggedEvent, LoggedEvent]
-    const [behind, ahead] = [clockOf(reaction), clockOf(accusation)]
-    const isCorrected = offsetsMs?.has(behind.host) || offsetsMs?.has(ahead.host)
-    // Further apart, the accuser's log more likely just begins later.
-    if (isCorrected || earlyMs >= ZONE_STEP_MS || !reaction.line) continue
-    const reactsAgain = events.some(
-      ({ observer, subject, accuser, timeMs }, index) =>
-        index > cause &&
-        timeMs <= accusation.timeMs + EPISODE_GAP_MS &&
-        observer === reaction.observer &&
-        subject === reaction.subject &&
-        accuser === reaction.accuser,
-    )
-    if (reactsAgain || (outageOf(effect) ?? outageOf(cause)) === outageOf(cause)) continue
-    return { kind: 'clock', line: reaction.line, behind, ahead, gapMs: earlyMs }
-  }
-  return undefined
 }
 
 /** A line without a time can be ignored, unless it is the only one about a failure, or the only end of an outage. */
