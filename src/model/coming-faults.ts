@@ -8,7 +8,9 @@ import { visitOf } from '../session/visits.ts'
 import { type ActiveFault, actionEndTick } from '../sim/core/actions/active-fault.ts'
 import { canAddNode } from '../sim/core/actions/schedule.ts'
 import { recordKey } from '../sim/core/same-scenario.ts'
+import { isRunning } from '../sim/trace/frame.ts'
 import { transitionsOf } from '../sim/trace/queries/process-events.ts'
+import { recentFlights } from './simulated/messages-in-flight.ts'
 
 export interface ComingFaults {
   /** In order of time. The actions that end a fault, such as a heal, are not among them. */
@@ -21,7 +23,7 @@ export function comingFaults(run: Run): ComingFaults {
   const coming = isTruthHidden(run) || run.isOpening ? [] : run.schedule.activeFaults.filter(isComing(run))
   const removed = coming.length > 0 ? withoutKept(run, coming).filter(isListable(run)) : []
   return {
-    faults: removed.length > 0 ? withoutEnds(run, removed) : [],
+    faults: removed.length > 0 ? withoutEnds(run, removed).filter(canHappen(run)) : [],
     remove: () => run.revise(removed.map(({ action }) => ({ old: action, next: null }))),
   }
 }
@@ -40,6 +42,29 @@ function isListable({ store, viewState }: Run): (one: ActiveFault) => boolean {
   const steps = state.history.slice(state.history.findLastIndex(opensRun) + 1)
   const own = new Set(steps.flatMap(({ change }) => change?.ownActions ?? []).map(recordKey))
   return ({ action }) => own.has(recordKey(action))
+}
+
+/** A fault does nothing if its node is down by then, or if its message's sender has stopped without sending it. */
+function canHappen(run: Run): (one: ActiveFault) => boolean {
+  const { schedule, frame } = run
+  const transitions = transitionsOf(schedule)
+  const runsUntil = (node: number, endTick: number): boolean =>
+    isRunning(frame, node) ||
+    transitions.some(
+      ({ tick, change, after }) =>
+        change.node === node && after === 'up' && frame.tick <= tick && tick <= endTick,
+    )
+  const idle = transitions.filter(({ before, after }) => before === 'down' && after === 'down')
+  const idleFaults = new Set(idle.map(({ index }) => schedule.activeFaults[index]))
+  return (one) => {
+    // No node is up before the first tick.
+    if (one.fault.category !== 'message' || frame.tick === 0) return !idleFaults.has(one)
+    const { from, seq } = one.fault.touch(one.action)
+    return (
+      runsUntil(from, one.from) ||
+      recentFlights(run).some((flight) => flight.from === from && flight.seq === seq)
+    )
+  }
 }
 
 function isRecovery({ fault, action }: ActiveFault): boolean {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { comingFaults } from '../../src/model/coming-faults.ts'
+import { messagesInFlight } from '../../src/model/simulated/messages-in-flight.ts'
 import { viewAs } from '../../src/session/view-as.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -62,6 +63,29 @@ test('going back and killing another node removes nothing, and lists the old vic
   await run.inject({ kind: 'kill', node: 3 })
   run.player.draw(0, false)
   expect(listed(run)).toEqual(['100 kill 1', '100 kill 2'])
+})
+
+test('a kill of a node that is down by then is not listed, unless it is restarted first', async () => {
+  expect(listed(await openAt(50, ['20 kill 2', '60 kill 2', '70 freeze 2']))).toEqual([])
+  expect(listed(await openAt(50, ['20 kill 2', '55 restart 2', '60 kill 2']))).toEqual(['60 kill 2'])
+})
+
+test('the loss of a message is listed only while that message can still be sent, or is on its way', async () => {
+  const run = await openAt(101, [])
+  const [{ from, seq, dueTick }] = messagesInFlight(run)
+  const loss = `${dueTick} drop`
+  await run.act({ at: dueTick, kind: 'drop', from, seq })
+  const listedAfterKillAt = async (tick) => {
+    await run.act({ at: tick, kind: 'kill', node: from })
+    await drawAt(run, tick + 1)
+    const faults = listed(run)
+    await run.undo()
+    return faults
+  }
+  await drawAt(run, 50)
+  expect(listed(run)).toEqual([loss])
+  expect(await listedAfterKillAt(50)).toEqual([])
+  expect(await listedAfterKillAt(101)).toEqual([loss])
 })
 
 test('at the start, neither the setting of Loss nor a join is a fault to come', async () => {
