@@ -15,13 +15,13 @@ type Arrival = Happening & { readonly flight: InFlightMessage }
 
 /**
  * Returns the message that a step offers to lose. A probe's messages stay one step, which the loss of the first leaves
- * in place. Any other loss is a step of its own, so it is the last message, or earlier steps would be repeated.
+ * in place. Any other loss, also among messages that wait, is a step of its own. So it is the last message, or earlier steps would be repeated.
  */
 export function messageToLose({ happenings }: Step): Arrival | undefined {
   const arrivals = happenings.filter(
     (happening): happening is Arrival => happening.kind !== 'drop' && happening.flight !== undefined,
   )
-  return arrivals.at(arrivals[0]?.part ? 0 : -1)
+  return arrivals.at(arrivals[0]?.part && arrivals[0].kind !== 'wait' ? 0 : -1)
 }
 
 /** In a run with other settings, the same sender and number may stand for another message. */

@@ -153,6 +153,9 @@ export interface Grouping {
 
 const ALONE: Grouping = { key: null, adjacent: true }
 
+/** If one of these is lost, a later message may bring the stamp instead. That must not repeat the earlier ones. */
+const NEWER_STAMP: Grouping = { key: 'newer stamp', adjacent: true }
+
 function together(...key: readonly unknown[]): Grouping {
   return { key: key.join(' '), adjacent: false }
 }
@@ -196,7 +199,7 @@ function groupingAmong(focus: Trouble, victims: readonly number[], happening: Ha
   }
   // The lists highlight only the focus member's stamp.
   const isNews = isMessage(happening) && learned.includes(member) && part?.probe.target !== member
-  return isNews && !isTrustedBy(focus, node) ? together('newer stamp') : null
+  return isNews && !isTrustedBy(focus, node) ? NEWER_STAMP : null
 }
 
 /** Returns null unless the happening tries to reach the member, or is the member's attempt to be heard. */

@@ -123,6 +123,30 @@ test('a loss is a step even if the message no longer concerns the failed member'
   expect(await lose(run)).toBe('n0 offers to swap lists with n4, but the message is lost.')
 })
 
+test.for([
+  ['heartbeats', 12, 3, 'kill'],
+  ['phi', 12, 6, 'kill'],
+  ['swim', 5, 1, 'freeze'],
+  ['swim', 12, 2, 'freeze'],
+])(
+  'no message is shown twice after a loss: %s, %i nodes, seed %i, %s',
+  async ([protocol, nodes, seed, kind]) => {
+    const run = await openAt(
+      scenarioOf({ protocol, nodes, seed, actions: [{ at: 100, kind, node: 2 }] }),
+      101,
+    )
+    const shown = []
+    for (let step = 0; step < 14; step++) {
+      await pressStep(run)
+      const { happenings } = stepAtCursor(run)
+      shown.push(...fatesOf(run).filter((_, index) => happenings[index].flight))
+      if ((step + seed) % 2 === 0 && messageToLose(stepAtCursor(run))) await lose(run)
+    }
+    expect(stateOf(run).scenario.actions.length).toBeGreaterThan(3)
+    expect(shown).toEqual([...new Set(shown)])
+  },
+)
+
 test('an update stays followed', async () => {
   const run = await openAt(OPENING, 101)
   const update = { member: 3, stamp: run.frame.stamps[3 * 5 + 3] }
