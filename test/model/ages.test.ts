@@ -153,7 +153,9 @@ test('a timestamp from the future is plotted below zero, and its clock is named'
   const { lines, emphasised, bottom, wrongClocks } = await agesAt(100, { actions: [AHEAD, KILL] })
   // The last timestamp, from 1.25 s, reads 7.25 s.
   expect(lines.get(emphasised).at(-1)).toEqual([100, 2500 - 7250])
-  expect([bottom, wrongClocks]).toEqual([-6000, [{ node: 3, tick: 20 }]])
+  expect([bottom, wrongClocks]).toEqual([-6000, [{ node: 3, tick: 20, endTick: 100 }]])
+  const corrected = await agesAt(100, { actions: [AHEAD, { at: 50, kind: 'sync', node: 3 }, KILL] })
+  expect(corrected.wrongClocks).toEqual([{ node: 3, tick: 20, endTick: 50 }])
 })
 
 test('a clock that is set changes no age of a heartbeat', async () => {

@@ -23,6 +23,7 @@ export const enAges = {
     delay: (_member: number): string => 'delay',
   },
   wrongClock: (node: number): string => `${nodeName(node)}’s clock goes wrong`,
+  rightClock: (node: number): string => `${nodeName(node)}’s clock is corrected`,
   verdicts: {
     'false-positive': (member: number): string => `wrongly presumes ${nodeName(member)} dead`,
     'out-of-date': (member: number): string => `presumes ${nodeName(member)} dead: out of date`,

@@ -49,8 +49,8 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly outages: readonly Outage[]
   /** The partitions in the plotted time, and the losses and delays that begin in it. */
   readonly networkFaults: readonly NetworkFault[]
-  /** The member's and the emphasised observer's clocks that change the line, and from when in the plotted time. */
-  readonly wrongClocks: readonly { readonly node: number; readonly tick: number }[]
+  /** The member's and the emphasised observer's clocks that change the line, and when in the plotted time. */
+  readonly wrongClocks: readonly { readonly node: number; readonly tick: number; readonly endTick: number }[]
 }
 
 interface NetworkFault {
@@ -251,7 +251,7 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
       // Only a timestamp carries its writer's clock. Other ages are durations, which a clock changes only by drifting.
       const matters =
         kind === 'timestamp' ? node === member || node === emphasised : node === emphasised && fault.drift
-      return matters ? { node, tick } : []
+      return matters ? { node, tick, endTick: Math.min(until, endTick) } : []
     }),
   }
 }

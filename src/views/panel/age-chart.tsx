@@ -178,7 +178,10 @@ function AgeLines({
   // Where two would overlap, the member's own fault explains more than the network's, and a later one more than an earlier.
   const named = [
     ...ages.networkFaults.map(({ kind, tick }) => ({ tick, text: t.faults[kind](ages.member) })),
-    ...ages.wrongClocks.map(({ node, tick }) => ({ tick, text: t.wrongClock(node) })),
+    ...ages.wrongClocks.flatMap(({ node, tick, endTick }) => [
+      { tick, text: t.wrongClock(node) },
+      ...(endTick < ages.nowTick ? [{ tick: endTick, text: t.rightClock(node) }] : []),
+    ]),
     ...ages.outages.flatMap(({ kind, tick }) =>
       kind === 'absence' ? [] : { tick, text: t.faults[kind](ages.member) },
     ),
@@ -201,8 +204,9 @@ function AgeLines({
         />
       ))}
       {ages.wrongClocks
-        .filter(({ tick }) => tick > ages.domain[0])
-        .map(({ tick }, index) => (
+        .flatMap(({ tick, endTick }) => [tick, endTick])
+        .filter((tick) => tick > ages.domain[0] && tick < ages.nowTick)
+        .map((tick, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two clocks may go wrong together.
           <path key={index} className="onset" d={`M${x(tick)},${top}V${bottom}`} />
         ))}
