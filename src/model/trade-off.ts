@@ -6,10 +6,9 @@ import { topicOf } from '../session/topic/topic.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { clockAt } from '../sim/core/time/clock.ts'
-import { frameAt } from '../sim/trace/derived.ts'
-import { type DetectionCounts, detectionCountsOf } from '../sim/trace/queries/detection.ts'
+import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
 import type { FalsePositives } from '../sim/trace/queries/failure-record.ts'
-import { latestCrashAt, type Outage, outagesAt, truthDuring } from '../sim/trace/queries/outages.ts'
+import { latestCrashAt, outagesAt, truthDuring } from '../sim/trace/queries/outages.ts'
 import { falsePositivesAbout, falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
 import { type HeadStart, headStartOf } from './head-start.ts'
 import { latestCrashIn } from './sampled/failures.ts'
@@ -92,7 +91,7 @@ export function latestDetection(run: Run, member?: number, position = run.frame.
   if (run.samples || !detectsFailures(run.protocol)) return null
   const crash = latestCrashAt(run.trace, position, member)
   if (crash === null) return null
-  const { node, tick, endTick, detectedTick, givenUp, notice } = withRevivals(run, crash, position)
+  const { node, tick, endTick, detectedTick, givenUp, notice } = crash
   return {
     node,
     ms: msBetween(run, tick, detectedTick),
@@ -111,23 +110,12 @@ export function latestDetection(run: Run, member?: number, position = run.frame.
 export function openDetections(run: Run): DetectionProgress[] {
   return outagesAt(run.trace, run.frame.tick)
     .filter(({ kind, endTick }) => kind === 'crash' && endTick === null)
-    .map((crash) => withRevivals(run, crash, run.frame.tick))
     .map(({ node, tick, detectedTick, notice }) => ({
       node,
       ms: msBetween(run, tick, detectedTick),
       counts: notice,
       isSampled: false,
     }))
-}
-
-/**
- * A crash counts as detected at once if all had given the node up before. But the node's last messages may still arrive
- * and bring its entry back, and then the crash has yet to be detected.
- */
-function withRevivals({ trace }: Run, crash: Outage, position: number): Outage {
-  if (crash.detectedTick !== crash.tick || crash.endTick !== null) return crash
-  const notice = detectionCountsOf(frameAt(trace, position), crash.node)
-  return notice.believers > 0 ? { ...crash, detectedTick: null, givenUp: new Map(), notice } : crash
 }
 
 function sampledTradeOff(run: Run, samples: RoundSamples): Figures {

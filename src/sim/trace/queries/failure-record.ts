@@ -51,7 +51,14 @@ export interface RecordedOutage extends Interval {
   noticed: BeliefInterval[]
   givenUp: BeliefInterval[]
   /** Set when all have given the node up, or else when the outage ends. The intervals are then final. */
-  result: { readonly moment: EventTime; readonly counts: DetectionCounts } | null
+  result: OutageResult | null
+  /** When `reopenCrash` withdrew a result, and which. */
+  withdrawn: { readonly moment: EventTime; readonly result: OutageResult } | null
+}
+
+interface OutageResult {
+  readonly moment: EventTime
+  readonly counts: DetectionCounts
 }
 
 export interface FalsePositives {
@@ -146,6 +153,10 @@ const records = perTrace((trace) => {
       for (const outage of record.outages.flat()) {
         outage.noticed = cutAt(outage.noticed, round)
         outage.givenUp = cutAt(outage.givenUp, round)
+        if (outage.withdrawn && outage.withdrawn.moment.round >= round) {
+          outage.result = outage.withdrawn.result
+          outage.withdrawn = null
+        }
         if (outage.result && outage.result.moment.round >= round) outage.result = null
       }
     },
@@ -165,7 +176,7 @@ function kindOfExit(reason: number): OutageKind {
 }
 
 function newOutage(node: number, kind: OutageKind, start: EventTime): RecordedOutage {
-  return { node, kind, start, end: null, noticed: [], givenUp: [], result: null }
+  return { node, kind, start, end: null, noticed: [], givenUp: [], result: null, withdrawn: null }
 }
 
 function readRound(record: FailureRecord, words: Uint32Array, round: number): void {
@@ -252,6 +263,7 @@ function createListener(record: FailureRecord, totals: FalsePositives, round: nu
       if (from === UNKNOWN && verdictKindOf(record, change) === 'out-of-date')
         beginOutOfDate(record, observer, member, change)
       if (isFailed(from) && !isFailed(to)) endOutOfDate(record, observer, member, change)
+      if (to === LIVE) reopenCrash(record, member, change)
       updateOutage(record, member, [observer], change)
     },
   }
@@ -275,6 +287,18 @@ function endOutage(record: FailureRecord, node: number, now: EventTime): void {
   for (let observer = 0; observer < frame.nodes; observer++)
     if (isFailed(frame.beliefs[observer * frame.nodes + node] as number))
       beginOutOfDate(record, observer, node, now)
+}
+
+/**
+ * A crash counts as detected at once if all had given the node up before. But its last messages may still arrive and
+ * bring its entry back, and then the crash has yet to be detected.
+ */
+function reopenCrash(record: FailureRecord, member: number, now: EventTime): void {
+  const outage = record.outages[member]?.at(-1)
+  if (outage?.kind !== 'crash' || outage.end || outage.result?.moment.tick !== outage.start.tick) return
+  outage.withdrawn = { moment: now, result: outage.result }
+  outage.result = null
+  updateOutage(record, member, record.frame.up.keys(), now)
 }
 
 /** If a member's outage is still being detected, matches the observers' intervals to their current beliefs. */
