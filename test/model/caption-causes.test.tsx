@@ -284,25 +284,83 @@ describe('false positives about other members', () => {
       range(nodes).some((observer) => isFailed(beliefs[observer * nodes + member])),
     )
 
+  const TOO_SHORT = ': news took longer than the timeout of 2 rounds'
+
   test.each([
-    ['a short timeout', 5, { ...params, tFailMs: 500 }, []],
-    ['heavy loss', 12, params, [{ at: 60, kind: 'loss', percent: 50 }]],
-  ])('are named or counted under %s', async (_, nodes, settings, actions) => {
+    ['a short timeout', 5, { ...params, tFailMs: 500 }, [], TOO_SHORT],
+    ['a long round', 12, { ...params, roundMs: 1000 }, [], TOO_SHORT],
+    [
+      'heavy loss',
+      12,
+      params,
+      [{ at: 60, kind: 'loss', percent: 50 }],
+      ', after [3-6]\\d% of messages were lost',
+    ],
+  ])('are named or counted under %s, with their cause', async (_, nodes, settings, actions, cause) => {
     const run = open(actions, { nodes, params: settings }, 0)
     const seen = new Set()
     for (let tick = 70; tick < 300; tick += 10) {
       const caption = await captionAt(run, tick)
       if (caption.includes('the cluster is split')) continue
-      const others = wronglyDead(run).filter((member) => member !== 0)
-      const who =
-        others.length > 2 ? `${others.length} \\w+ nodes` : others.map((one) => `n${one}`).join(' and ')
-      const end = wronglyDead(run).includes(0) ? ' too' : ''
-      if (others.length <= (end ? 2 : 0)) expect(caption).not.toContain('wrongly presumed')
-      else expect(caption).toMatch(new RegExp(`\\. ${who} (is|are) wrongly presumed dead${end}\\.$`))
-      seen.add(others.length)
+      const all = wronglyDead(run)
+      const who = all.length > 2 ? `${all.length} running nodes` : all.map((one) => `n${one}`).join(' and ')
+      if (all.length === 0) expect(caption).not.toContain('wrongly')
+      else if (all.includes(0) && all.length <= 3)
+        expect(caption).toMatch(new RegExp(`^n0 is running, .* dead${cause}\\.$`))
+      else expect(caption).toMatch(new RegExp(`^${who} (is|are) wrongly presumed dead${cause}\\.$`))
+      seen.add(all.length)
     }
     expect(seen.size).toBeGreaterThan(2)
   })
+
+  test('are put down to the dead nodes after most of the cluster is killed', async () => {
+    const run = open(kills(100, 0, 1, 2, 3, 5, 7, 9), { nodes: 12, seed: 3 })
+    expect(await captionAt(run, 175)).toBe(
+      '7 nodes (n0, n1, n9, …) are down, and 5 of 5 nodes presume them dead. n10 is wrongly presumed dead: calls to dead nodes slow gossip.',
+    )
+    expect(await captionAt(run, 175, zh)).toMatch(/n10 被错误地判定为失效：联系已宕机的节点拖慢了传播。$/)
+  })
+
+  test('are not put down to a dead node if the timeout is too short anyway', async () => {
+    const run = open(kills(100, 3), { params: { ...params, tFailMs: 500 } }, 0)
+    const story = await storyOf(run, 101, 200)
+    expect(story).toContain(TOO_SHORT)
+    expect(story).not.toContain('calls to dead nodes')
+  })
+
+  test('are put down to a pause until all have heard from the member again', async () => {
+    const run = open([{ at: 100, kind: 'freeze', node: 5, forTicks: 220 }], {
+      ...under('heartbeats'),
+      nodes: 12,
+    })
+    expect(await captionAt(run, 370)).toBe(
+      'n5 is running, but 1 node wrongly presumes it dead, because n5 was paused.',
+    )
+  })
+
+  test('are not put down to the timeout if a slow node may be the cause', async () => {
+    const story = await storyOf(open([{ at: 100, kind: 'slow', node: 2, every: 200 }]), 101, 400)
+    expect(story).toContain('wrongly')
+    expect(story).not.toContain('news took longer')
+  })
+})
+
+test.each([
+  [6000, 'Also, n2’s clock is 6 s ahead.'],
+  [100, 'presumes the other dead.'],
+])(
+  'during a partition, a clock that is %i ms ahead is named only if it leads to false positives',
+  async (aheadMs, end) => {
+    const run = open([offset(aheadMs), { at: 100, kind: 'partition', members: '0-2' }])
+    expect((await captionAt(run, 450)).slice(-end.length)).toBe(end)
+  },
+)
+
+test('the caption of a leave names the others that have left', async () => {
+  const leaves = [1, 3, 4].map((node) => ({ at: 100, kind: 'leave', node }))
+  expect(await captionAt(open(leaves), 110)).toContain(
+    'n4 has left, and is listed as alive by 2 of 2 nodes. n1 and n3 have left too.',
+  )
 })
 
 test('a resumed node that has taken its verdicts back is not said to hold them', async () => {
@@ -366,6 +424,10 @@ test('a crash is undetected again once the node’s last message has brought its
   const run = open([...kills(40, 4), restart(140, 4), ...kills(141, 4)])
   await drawAt(run, 170)
   expect(latestDetection(run)).toMatchObject({ ms: null, counts: { believers: 4 } })
+  await drawAt(run, 260)
+  expect(latestDetection(run)).toMatchObject({ ms: 2000, counts: { believers: 0 } })
+  await drawAt(run, 142)
+  expect(latestDetection(run)).toMatchObject({ ms: 0, counts: { believers: 0 } })
 })
 
 test('under heartbeat counters, a list’s time is that of its local times, which an offset does not move', async () => {

@@ -49,6 +49,13 @@ export interface Accusations {
   readonly areRemoved: boolean
 }
 
+/** Why a running member's news came too late. `wasted` means that many calls went to nodes that were down. */
+export type LateNews =
+  | { readonly kind: 'lost'; readonly share: number }
+  | { readonly kind: 'wasted' }
+  | { readonly kind: 'pause'; readonly node: number }
+  | { readonly kind: 'timeout'; readonly rounds: number }
+
 /** What the sides of a healed partition wait for. */
 const AWAITED = {
   nothing: 'Nodes soon stop contacting a member that they have declared dead.',
@@ -58,7 +65,7 @@ const AWAITED = {
   restart: 'The seed nodes that could bring the sides together are down.',
 }
 
-export const enNarration = ({ exactSeconds, list, number, plural, seconds }: Format) => {
+export const enNarration = ({ exactSeconds, list, number, percent, plural, seconds }: Format) => {
   const count = (amount: number, one: string, other: string): string =>
     `${number(amount)} ${plural(amount, one, other)}`
   const entries = (amount: number): string => (amount === 0 ? 'no entry' : count(amount, 'entry', 'entries'))
@@ -83,6 +90,15 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
   }
   const skew = (aheadMs: number): string =>
     `${exactSeconds(Math.round(Math.abs(aheadMs) / 10) * 10)} ${aheadMs > 0 ? 'ahead' : 'behind'}`
+  /** Ends a sentence about a false positive. */
+  const because = (cause: LateNews | null): string => {
+    if (cause === null) return '.'
+    if (cause.kind === 'pause') return `, because ${nodeName(cause.node)} was paused.`
+    if (cause.kind === 'timeout')
+      return `: news took longer than the timeout of ${count(Math.round(cause.rounds * 10) / 10, 'round', 'rounds')}.`
+    if (cause.kind === 'wasted') return ': calls to dead nodes slow gossip.'
+    return `, after ${percent(cause.share)} of messages were lost.`
+  }
   return {
     /** Verdicts that the member's actual state contradicts. */
     verdicts: {
@@ -160,23 +176,25 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
       resumedBriefly: (node: number, expired: number): string =>
         `On resuming, ${nodeName(node)} briefly presumed ${count(expired, 'member', 'members')} dead, as its own list had aged.`,
       /** `isAlso` says that the focus member is presumed dead too. */
-      othersAccused(members: readonly number[], isAlso: boolean): string {
+      othersAccused(members: readonly number[], isAlso: boolean, cause: LateNews | null = null): string {
         const who = named(members, isAlso ? 'other nodes' : 'running nodes')
-        return `${who} ${are(members.length)} wrongly presumed dead${isAlso ? ' too' : ''}.`
+        return `${who} ${are(members.length)} wrongly presumed dead${isAlso ? ' too' : ''}${because(cause)}`
       },
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
       left: (node: number, believers: number, others: number): string =>
         others === 0
           ? `${nodeName(node)} has left.`
           : `${nodeName(node)} has left, and is listed as alive by ${number(believers)} of ${count(others, 'node', 'nodes')}.`,
+      alsoLeft: (nodes: readonly number[]): string =>
+        `${named(nodes, 'other nodes')} ${plural(nodes.length, 'has', 'have')} left too.`,
       listed: (node: number, believers: number, others: number): string =>
         `${nodeName(node)} is listed as alive by ${number(believers)} of ${count(others, 'other node', 'other nodes')}.`,
-      falsePositive(node: number, sure: number, suspicious: number): string {
+      falsePositive(node: number, sure: number, suspicious: number, cause: LateNews | null = null): string {
         const clauses = [
           sure > 0 && `${count(sure, 'node wrongly presumes', 'nodes wrongly presume')} it dead`,
           suspicious > 0 && `${count(suspicious, 'node suspects', 'nodes suspect')} it`,
         ]
-        return `${nodeName(node)} is running, but ${clauses.filter(Boolean).join(' and ')}.`
+        return `${nodeName(node)} is running, but ${clauses.filter(Boolean).join(' and ')}${because(cause)}`
       },
       failures(failures: Failures): string {
         const { belief, count: holders, about, observers, paused, survivor } = failures
@@ -238,6 +256,8 @@ export const enNarration = ({ exactSeconds, list, number, plural, seconds }: For
           ? `${share} ${plural(wrong, 'has', 'have')} wrongly removed it.`
           : `${share} wrongly ${plural(wrong, 'presumes', 'presume')} it dead.`
       },
+      alsoClock: (node: number, aheadMs: number): string =>
+        `Also, ${nodeName(node)}’s clock is ${skew(aheadMs)}.`,
       observerClock: (node: number, aheadMs: number): string =>
         `${nodeName(node)}’s clock is ${skew(aheadMs)}, so its timeouts end ${aheadMs > 0 ? 'early' : 'late'}.`,
       formerClock: (node: number, aheadMs: number, hasExpired: boolean): string =>

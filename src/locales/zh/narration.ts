@@ -1,5 +1,5 @@
 /** The caption below the graph, and the words for wrong verdicts, in Chinese. */
-import type { enNarration, Stopped } from '../en/narration.ts'
+import type { enNarration, LateNews, Stopped } from '../en/narration.ts'
 import { firstNamed, MAX_SHORT_LIST } from '../few-names.ts'
 import { type Format, withSpaces } from '../format.ts'
 import { MAX_LISTED_SIDES, nodeName } from '../node-name.ts'
@@ -22,6 +22,7 @@ export const zhNarration = ({
   exactSeconds,
   list,
   number,
+  percent,
   seconds,
 }: Format): ReturnType<typeof enNarration> => {
   const updated = (count: number): string =>
@@ -34,6 +35,14 @@ export const zhNarration = ({
       : `${sizes.map(number).join(' + ')} 个节点`
   const share = (some: number, all: number, unit = '个节点'): string =>
     some === all && all > 1 ? `${number(all)} ${unit}均` : `${number(all)} ${unit}中有 ${number(some)} 个`
+  const because = (cause: LateNews | null): string => {
+    if (cause === null) return '。'
+    if (cause.kind === 'pause') return `，因为 ${nodeName(cause.node)} 曾被暂停。`
+    if (cause.kind === 'timeout')
+      return `：消息传到所用的时间超过了 ${number(Math.round(cause.rounds * 10) / 10)} 轮的超时。`
+    if (cause.kind === 'wasted') return '：联系已宕机的节点拖慢了传播。'
+    return `：此前有 ${percent(cause.share)} 的消息丢失了。`
+  }
   const group = (nodes: readonly number[], names: readonly number[]): string => {
     const own = nodes.filter((node) => names.includes(node)).map(nodeName)
     if (own.length === nodes.length) return `${list(own)} `
@@ -111,23 +120,24 @@ export const zhNarration = ({
         `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是判定这些成员失效。`,
       resumedBriefly: (node, expired) =>
         `${nodeName(node)} 恢复时列表已过期，曾短暂判定 ${number(expired)} 个成员失效。`,
-      othersAccused: (members, isAlso) =>
+      othersAccused: (members, isAlso, cause = null) =>
         members.length > 2
-          ? `${isAlso ? '另有' : '有'} ${number(members.length)} 个运行中的节点被错误地判定为失效。`
-          : `${list(members.map(nodeName))} ${isAlso ? '也' : ''}被错误地判定为失效。`,
+          ? `${isAlso ? '另有' : '有'} ${number(members.length)} 个运行中的节点被错误地判定为失效${because(cause)}`
+          : `${list(members.map(nodeName))} ${isAlso ? '也' : ''}被错误地判定为失效${because(cause)}`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         others === 0
           ? `${nodeName(node)} 已离开。`
           : `${nodeName(node)} 已离开；${number(others)} 个节点中，${number(believers)} 个认为它存活。`,
+      alsoLeft: (nodes) => `${named(nodes, '个其他节点')}也已离开。`,
       listed: (node, believers, others) =>
         `其余 ${number(others)} 个节点中，${number(believers)} 个认为 ${nodeName(node)} 存活。`,
-      falsePositive(node, sure, suspicious) {
+      falsePositive(node, sure, suspicious, cause = null) {
         const clauses = [
           sure > 0 && `${number(sure)} 个节点错误地判定它失效`,
           suspicious > 0 && `${number(suspicious)} 个节点怀疑它`,
         ]
-        return `${nodeName(node)} 仍在运行，但 ${clauses.filter(Boolean).join('，')}。`
+        return `${nodeName(node)} 仍在运行，但 ${clauses.filter(Boolean).join('，')}${because(cause)}`
       },
       failures(failures) {
         const { belief, count, about, observers, paused, survivor } = failures
@@ -177,6 +187,7 @@ export const zhNarration = ({
         const members = `${number(count)} / ${number(peers)} 个运行中的成员`
         return areRemoved ? `它已移除 ${members}。` : `它错误地判定 ${members}失效。`
       },
+      alsoClock: (node, aheadMs) => `此外，${nodeName(node)} 的时钟${skew(aheadMs)}。`,
       observerClock: (node, aheadMs) =>
         `${nodeName(node)} 的时钟${skew(aheadMs)}，因此它会${aheadMs > 0 ? '提前' : '推迟'}判定超时。`,
       formerClock: (node, aheadMs, hasExpired) =>

@@ -29,6 +29,7 @@ import type { StepReading } from '../traced/step.ts'
 import { createOutOfDateCheck, createVerdictCheck } from '../verdicts.ts'
 import { readFormerSkew, readWrongClock } from './clocks.ts'
 import { readFailures } from './failures.ts'
+import { readLateNews } from './late-news.ts'
 import { readHealing } from './partition.ts'
 import { readStranded } from './stranded.ts'
 
@@ -96,6 +97,7 @@ function readCommon(source: Source, counts: DetectionCounts, t: Messages) {
   const wrongClock = once(() => (isSplit() || formerSkew() ? null : readWrongClock(source, counts.node)))
   const hasClockOrSplit = (): boolean => Boolean(isSplit() || formerSkew() || wrongClock())
   const stranded = once(() => (hasClockOrSplit() ? null : readStranded(run, counts, t)))
+  const hasCause = (): boolean => hasClockOrSplit() || stranded() !== null
   return {
     topic: topicOf(run),
     /** The beliefs about the focus member. */
@@ -108,7 +110,16 @@ function readCommon(source: Source, counts: DetectionCounts, t: Messages) {
     formerSkew,
     wrongClock,
     stranded,
-    hasCause: () => hasClockOrSplit() || stranded() !== null,
+    hasCause,
+    /** A clock that leads to false positives within a side, which the split does not explain. */
+    clockInSide() {
+      const clock = readWrongClock(source, counts.node)
+      return clock?.accusations ? clock : null
+    },
+    lateNews: (member: number) =>
+      run.samples || hasCause() || countExpiredOnResume(run, counts.node) > 0
+        ? null
+        : readLateNews(run, member),
   }
 }
 

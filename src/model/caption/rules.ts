@@ -106,6 +106,10 @@ const RULES = [
   }),
 
   // A partition. It does not explain a member that has stopped, so that member is still described.
+  rule('clock-in-side', 'trace', ({ isSplit, clockInSide }, t, rest) => {
+    const clock = isSplit() && clockInSide()
+    return clock && join(t, rest(), t.narration.alsoClock(clock.node, clock.aheadMs))
+  }),
   rule('all-lost', 'trace', ({ run, topic }, t) => {
     if (!losesAllMessages(run.schedule, run.frame.tick) || !detectsFailures(run.protocol)) return null
     if (topic.kind === 'member' || !isRunning(run.frame, topic.member)) return null
@@ -207,6 +211,12 @@ const RULES = [
     const members = hasCause() ? [] : undetectableIn(run, counts)
     return members.length > 0 && t.narration.undetectable(counts.node, members)
   }),
+  // The caption keeps to a crash, and tells only of the false positives that follow from it.
+  rule('accused-after-failure', 'trace', ({ run, counts, lateNews }, t, rest) => {
+    const accused = counts.truth === 'down' ? presumedDeadBesides(run, counts.node) : []
+    const cause = accused.length > 0 ? lateNews(accused[0] as number) : null
+    return cause?.kind === 'wasted' && join(t, rest(), t.narration.othersAccused(accused, false, cause))
+  }),
   rule('detected-at-once', 'trace', ({ run, counts, failures, hasCause }, t, rest) => {
     const isAtOnce = !hasCause() && areDetectedAtOnce(run, counts)
     return isAtOnce && join(t, rest(), t.narration.atOnce(failures() !== null))
@@ -225,6 +235,12 @@ const RULES = [
   rule('left-silently', 'trace', ({ run, downReason }, t, rest) => {
     const isSilent = presenterFor(run.protocol).leavesSilently && !run.schedule.scenario.code
     return downReason === LEFT && isSilent && join(t, rest(), t.narration.noGoodbye)
+  }),
+  rule('others-left', 'simulated', ({ run: { frame }, counts, downReason }, t, rest) => {
+    const hasLeft = (node: number): boolean =>
+      node !== counts.node && frame.up[node] !== 1 && frame.reason[node] === LEFT
+    const others = downReason === LEFT ? [...frame.up.keys()].filter(hasLeft) : []
+    return others.length > 0 && join(t, rest(), t.narration.alsoLeft(others))
   }),
   rule('member-left', 'simulated', ({ counts, downReason }, t) => {
     return downReason === LEFT && t.narration.left(counts.node, counts.believers, countAware(counts))
@@ -253,17 +269,18 @@ const RULES = [
     return delay && accused.length > 0 && join(t, delay, t.narration.othersAccused(accused, false))
   }),
   // The picture keeps to one member. An accusation of it is the whole story, unless many more are accused.
-  rule('others-accused', 'trace', ({ run, counts }, t, rest) => {
+  rule('others-accused', 'trace', ({ run, counts, lateNews }, t, rest) => {
     const accused = presumedDeadBesides(run, counts.node)
     const isAlso = counts.detected > counts.suspicious
-    return (
-      accused.length > (isAlso ? FEW_OTHERS : 0) &&
-      join(t, rest(), t.narration.othersAccused(accused, isAlso))
-    )
+    if (accused.length <= (isAlso ? FEW_OTHERS : 0)) return null
+    const cause = lateNews(isAlso ? counts.node : (accused[0] as number))
+    // There is no room for both the cause and the focus member.
+    if (cause) return t.narration.othersAccused(presumedDeadBesides(run, null), false, cause)
+    return join(t, rest(), t.narration.othersAccused(accused, isAlso))
   }),
-  rule('member-accused', 'simulated', ({ counts }, t) => {
+  rule('member-accused', 'simulated', ({ counts, lateNews }, t) => {
     const { node, detected, suspicious } = counts
-    return detected > 0 && t.narration.falsePositive(node, detected - suspicious, suspicious)
+    return detected > 0 && t.narration.falsePositive(node, detected - suspicious, suspicious, lateNews(node))
   }),
   rule(
     'member-alone',

@@ -303,7 +303,9 @@ test.each([12, 64])(
 
 test('the caption tells one story, although other members are accused too', async () => {
   const captionAt = async (tick, raw) => readTracedCluster(await openAt(tick, raw), en).caption().text
-  expect(await captionAt(130, { params: HASTY })).toBe('n8 is running, but 2 nodes wrongly presume it dead.')
+  expect(await captionAt(130, { params: HASTY })).toBe(
+    'n8 is running, but 2 nodes wrongly presume it dead: news took longer than the timeout of 3 rounds.',
+  )
   expect(await captionAt(160, { params: HASTY, actions: [KILL] })).toMatch(/^n3 is down[^.]*\.$/)
 })
 
