@@ -102,6 +102,27 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7])(
   },
 )
 
+const REVIVAL = [
+  holds(1, LIVE, DEAD),
+  holds(2, LIVE, DEAD),
+  death,
+  holds(1, DEAD, LIVE),
+  holds(1, LIVE, DEAD),
+]
+
+test('a crash of a node that all had given up is detected at once, until its entry comes back', () => {
+  const trace = after(REVIVAL)
+  expect([35, 45, 55].map((tick) => outagesAt(trace, tick)[0].detectedTick)).toEqual([30, null, 50])
+})
+
+test.each([3, 4])('a reopened crash retains nothing from a cut after %i steps', (count) => {
+  const trace = after(REVIVAL)
+  outagesOf(trace)
+  trace.cut(count + 1)
+  goOn(trace, [pause])
+  expect(outagesOf(trace)).toEqual(outagesOf(after([...REVIVAL.slice(0, count), pause])))
+})
+
 test('statistics count the nodes that are up, paused or not, and removal is no false positive', () => {
   const trace = after([holds(2, LIVE, UNKNOWN), death, pause, does('down', 2)])
   expect(
