@@ -11,7 +11,8 @@ import { isFlooded, messagesSentBetween } from '../../sim/trace/queries/sent-mes
 import { type Cluster, type Hop, type News, NO_NEWS } from '../cluster.ts'
 import { hasMeaningfulAge } from '../presenters/stamps.ts'
 import { mayHaveSaidGoodbye } from '../presenters/summary.ts'
-import { causesOfProbe, isOwnCount } from '../why/path.ts'
+import { isOwnCount } from '../why/path.ts'
+import { causesOfProbe } from '../why/probe.ts'
 
 /** Limits on drawing lost messages. More of them would hide the partition line, and a larger cluster has no room. */
 const LOST = { maxShown: 4, maxRoundsBack: 12, maxNodes: 24 }

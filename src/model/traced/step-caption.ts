@@ -11,21 +11,17 @@ import { isOriginalSystem } from '../../session/original-system.ts'
 import type { Run } from '../../session/session.ts'
 import { type Happening, isMessage, revives } from '../../session/steps/happenings.ts'
 import { faultEffectOn } from '../../session/steps/network-faults.ts'
-import { wasPausedDuring } from '../../session/steps/probes.ts'
 import { replyTo } from '../../session/steps/reply.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { distinct } from '../../sim/core/lists.ts'
-import { LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { GONE, LEFT } from '../../sim/core/records/event.ts'
-import type { Action } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
-import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { believedSidesOf } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import { describeHarmlessStep } from '../caption/harmless.ts'
 import type { Merge } from '../lists/member-lists.ts'
-import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { silenceOf } from '../presenters/timers.ts'
@@ -33,11 +29,7 @@ import { relaySourceOf, relays, sendingFunctionOf } from '../simulated/relay.ts'
 import { whyStillCalled } from './seed-retries.ts'
 import { fateOf, quietReceivers, type StepReading, waitingIn } from './step.ts'
 import { describeClocks } from './step-clocks.ts'
-
-interface Context extends StepReading {
-  readonly run: Run
-  readonly t: Messages
-}
+import { type Context, describeChanges, describeRetries, runsScript } from './step-decisions.ts'
 
 export function stepCaption(run: Run, t: Messages, reading: StepReading): string {
   const context = { ...reading, run, t }
@@ -65,11 +57,6 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
       ].flatMap((describe) => describe(context))
     : [...describeRetries(context, first), ...explainLateAck(context), ...describeChanges(context)]
   return sentences.join(t.steps.space)
-}
-
-/** Whether a node runs a script. A script may lower a stamp, so captions say "changed" for it, and not "newer". */
-function runsScript({ schedule }: Run, node: number): boolean {
-  return scriptForNode(schedule.scenario, node) !== undefined
 }
 
 /** Whether the run is the original system, whose captions use the names of its Go functions. */
@@ -327,77 +314,4 @@ function describeRefutation({ run, t, step, after }: Context, { flight }: Merge)
   const entries = run.details.contentOf(flight, step.after) ?? []
   const isSuspicion = entries.some(({ member, belief }) => member === to && belief === SUSPECT)
   return t.steps.refutes(to, isSuspicion, after.stampText(after.stamp(to, to)))
-}
-
-/**
- * Describes every belief change. Observers that reach the same belief for the same reason share a sentence.
- */
-function describeChanges({ run, t, step, before, after }: Context): string[] {
-  if (!detectsFailures(run.protocol)) return []
-  const { steps } = t
-  const source = { run, t, frame: before.frame }
-  const { explain } = presenterFor(run.protocol)
-  const reasonFor = (happening: Happening, change: Happening['changes'][number]): Reason | null => {
-    if (happening.kind === 'up') return { text: steps.starts, isVague: true }
-    const isCommand = ({ at, kind, by, node }: Action): boolean =>
-      kind === 'remove' && at === happening.tick && by === happening.node && node === change.member
-    if (happening.kind === 'wake' && run.schedule.scenario.actions.some(isCommand))
-      return { text: steps.operator, isVague: true }
-    // The presenter's explanation applies only to the built-in protocol. A script may change a belief for any
-    // reason.
-    return runsScript(run, happening.node) ? null : explain(source, happening, change, after.frame)
-  }
-  const beliefChanges = step.happenings.flatMap((happening) =>
-    happening.changes.map((change) => {
-      const reason = reasonFor(happening, change)
-      const clocks = reason?.measured && describeClocks(run, t, happening, reason.measured)
-      return { ...change, observer: happening.node, reason, clocks }
-    }),
-  )
-  // Group equal reasons. Formatting a reason with no names leaves only its wording and numbers, which serve
-  // as a key.
-  const alike = groups(
-    beliefChanges,
-    ({ from, to, reason, clocks }) =>
-      `${from === UNKNOWN} ${to} ${reason?.text([], [])} ${reason?.sequel} ${clocks?.cause}`,
-  )
-  return alike.flatMap(([, group]) => {
-    const observers = distinct(group.map(({ observer }) => observer))
-    const members = distinct(group.map(({ member }) => member))
-    const { from, to, reason, clocks } = group[0] as (typeof group)[number]
-    let clause = from === UNKNOWN ? steps.adds : steps.marks
-    if (reason && !reason.isVague) clause = steps.soMarks
-    const because = reason?.text(observers, members) ?? null
-    return [
-      steps.sentence(clause(observers, members, after.stateText(to)), because),
-      ...(clocks ? [clocks.text] : []),
-      ...(reason?.sequel ? [reason.sequel] : []),
-    ]
-  })
-}
-
-/** Describes the messages that a node sends because a timeout expired, such as indirect probes. */
-function describeRetries({ run, t, before }: Context, happening: Happening): string[] {
-  const { node, tick, retries } = happening
-  const { params } = run.schedule.scenario
-  const { steps, format } = t
-  const receivers = (wanted: string): number[] =>
-    distinct(retries.filter(({ kind }) => kind === wanted).map(({ flight }) => flight.to))
-  const [helpers, nacked, pinged] = [receivers('request'), receivers('nack'), receivers('ping')]
-  const probe = retries.find(({ kind, part }) => kind !== 'nack' && part)?.part?.probe
-  const sentences: string[] = []
-  if (probe || helpers.length > 0) {
-    const waited = probe && format.exactSeconds(clockAt(tick, params) - clockAt(probe.startTick, params))
-    const noAck =
-      probe && wasPausedDuring(before.frame, probe) ? steps.reasons.pausedProbe : steps.reasons.noAck
-    const reason = probe && waited ? noAck([node], [probe.target], waited) : steps.timer([node])
-    const clause = helpers.length > 0 ? steps.retries['ping-req'](helpers.length) : steps.retries.tcp
-    sentences.push(steps.sentence(clause, reason))
-    const clocks =
-      probe && describeClocks(run, t, happening, { sinceTick: probe.startTick, clock: 'monotonic' })
-    if (clocks) sentences.push(clocks.text)
-  } else if (pinged.length > 0)
-    sentences.push(steps.retries.ping(node, pinged, format.exactSeconds(Number(params.nodeTimeoutMs) / 2)))
-  if (nacked.length > 0) sentences.push(steps.retries.nack(node, nacked))
-  return sentences
 }

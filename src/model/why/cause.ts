@@ -1,6 +1,10 @@
 /** The belief to explain, and the kinds of event that explain it. */
+
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
+import { type Happening, happeningsOf } from '../../session/steps/happenings.ts'
+import type { EntryChange } from '../../sim/trace/queries/entry-changes.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import type { Outage } from '../../sim/trace/queries/outages.ts'
 import type { Hop } from '../cluster.ts'
 
@@ -14,6 +18,16 @@ export interface Question {
   /** The timestamp that the path follows, if it leads back to its writing. */
   readonly written: (Timestamp & { readonly writtenTick: number }) | null
 }
+
+export interface Source {
+  readonly run: Run
+  readonly member: number
+  /** Each node's entry for the member, with its earlier values. */
+  readonly entries: readonly EntryChange[]
+}
+
+/** How far back to search for the sending of a message. An older one is still drawn, but not traced further. */
+export const MAX_ROUNDS_BACK = 12
 
 /** What nodes pass on to each other. */
 export type Update = Exclude<Hop['content'], 'probe' | 'helper' | 'any'>
@@ -70,3 +84,17 @@ export type Cause = { readonly tick: number; readonly node: number; readonly hop
       readonly heardTick: number
     }
 )
+
+export function messageOf({
+  from,
+  to,
+  seq,
+  kind,
+}: InFlightMessage): Pick<Hop, 'from' | 'to' | 'seq' | 'kind'> {
+  return { from, to, seq, kind }
+}
+
+export function happeningOf(run: Run, { tick, position }: EntryChange): Happening | undefined {
+  const { happenings } = happeningsOf(run, Math.floor(tick / run.trace.ticksPerRound))
+  return happenings.find(({ after }) => after === position)
+}

@@ -4,32 +4,22 @@
  */
 import { range, sort } from 'd3'
 import type { Run } from '../../session/session.ts'
-import { happeningsOf } from '../../session/steps/happenings.ts'
-import { wasPausedDuring } from '../../session/steps/probes.ts'
 import { ABSENT, isFailed, isSuspectedOrFailed, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
-import { GONE } from '../../sim/core/records/event.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { EntryChange } from '../../sim/trace/queries/entry-changes.ts'
 import { entriesAt, findChange } from '../../sim/trace/queries/entry-history.ts'
-import { dueAt, type InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
-import { type Outage, outagesAt } from '../../sim/trace/queries/outages.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
+import { outagesAt } from '../../sim/trace/queries/outages.ts'
 import { isFlooded, messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import type { Hop } from '../cluster.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { hasMeaningfulAge, isTimestamp } from '../presenters/stamps.ts'
+import { hasMeaningfulAge } from '../presenters/stamps.ts'
 import { mayHaveSaidGoodbye } from '../presenters/summary.ts'
-import type { Cause, Update } from './cause.ts'
+import { type Cause, happeningOf, MAX_ROUNDS_BACK, type Source, type Update } from './cause.ts'
+import { obstacleBefore } from './obstacles.ts'
+import { causesOfProbe } from './probe.ts'
 
-interface Source {
-  readonly run: Run
-  readonly member: number
-  /** Each node's entry for the member, with its earlier values. */
-  readonly entries: readonly EntryChange[]
-}
-
-/** How far back to search for the sending of a message. An older one is still drawn, but not traced further. */
-const MAX_ROUNDS_BACK = 12
 const MAX_CAUSES = 5
 
 /** Returns the causes of an observer's belief at the drawn position, in order of time. */
@@ -180,7 +170,7 @@ function causesOfDecision(source: Source, change: EntryChange, isObserver: boole
       ]
     return causesOfProbe(run, member, change)
   }
-  const obstacle = pauseBefore(run, change) ?? restartBefore(run, change) ?? lossBefore(source, change)
+  const obstacle = obstacleBefore(source, change)
   const wasPaused = obstacle?.kind === 'resumed'
   const { stamp, heardTick } = previous
   const hasStamp = stamp !== ABSENT && obstacle?.kind !== 'restarted'
@@ -300,97 +290,6 @@ function flightOf({ trace }: Run, { tick, message }: EntryChange): InFlightMessa
   return undefined
 }
 
-/** Returns the ping and the failure of the probe that caused a change, if one did. */
-export function causesOfProbe(run: Run, member: number, change: EntryChange): Cause[] {
-  const { tick, node, belief, cause } = change
-  const { ack, nack, request } = run.protocol.probeKinds ?? {}
-  const probe = cause === 'wake' && request !== undefined ? happeningOf(run, change)?.failedProbe : undefined
-  if (probe?.target !== member) return []
-  const isLost = ({ loss }: InFlightMessage): boolean => loss !== null && loss.reason !== GONE
-  // Show the messages that had ended by the failure. Skip nacks, and acks that were not lost.
-  const shown = probe.flights.filter((flight) => {
-    const endTick = flight.loss?.tick ?? dueAt(flight, tick)
-    return endTick <= tick && flight.kind !== nack && (flight.kind !== ack || isLost(flight))
-  })
-  const hopsWith = (content: Hop['content'], isPart: (flight: InFlightMessage) => boolean): Hop[] =>
-    shown.filter(isPart).map((flight) => ({ ...messageOf(flight), content, isLost: isLost(flight) }))
-
-  // Skip memberlist's second ping over a stream, whose arrow would cover the first ping's.
-  const ping = probe.flights[0] as InFlightMessage
-  const direct = hopsWith('probe', (flight) => {
-    const isDirectAck =
-      flight.from === probe.target && flight.to === node && flight.isStream === ping.isStream
-    return flight === ping || isDirectAck
-  })
-  const lostKind = direct.find((hop) => hop.isLost)?.kind
-  const lost = lostKind === ack ? 'ack' : 'ping'
-  const helpers = probe.flights.filter((flight) => flight.kind === request && flight.sentTick < tick)
-  const helper = (helpers.find((flight) => !flight.loss) ?? helpers[0])?.to
-  const indirect = hopsWith('helper', ({ from, to }) => from === helper || to === helper)
-  const wasPaused = wasPausedDuring(run.frame, probe) && (run.frame.frozenTick[node] as number) <= tick
-  return [
-    { kind: 'pinged', tick: probe.startTick, node, lost: lostKind === undefined ? null : lost, hops: direct },
-    { kind: 'probe-failed', tick, node, belief, helpers: helpers.length, wasPaused, hops: indirect },
-  ]
-}
-
-function messageOf({ from, to, seq, kind }: InFlightMessage) {
-  return { from, to, seq, kind }
-}
-
-/**
- * Returns the node's resumption, if it is in the tick of the change. A node that resumes runs its timers before it
- * reads its queued messages, so it may time out a healthy member.
- */
-function pauseBefore({ trace, frame }: Run, { node, tick }: EntryChange): Cause | undefined {
-  const isEnding = (outage: Outage): boolean =>
-    outage.node === node && outage.kind === 'pause' && outage.endTick === tick
-  return outagesAt(trace, frame.tick).some(isEnding) ? { kind: 'resumed', tick, node, hops: [] } : undefined
-}
-
-/** Returns the node's restart, if the node received no stamp between the restart and the timeout. */
-function restartBefore({ trace, frame }: Run, { node, tick, previous }: EntryChange): Cause | undefined {
-  const restartTick = outagesAt(trace, frame.tick).findLast(
-    (outage) => outage.node === node && outage.kind !== 'pause' && (outage.endTick ?? Infinity) <= tick,
-  )?.endTick
-  const hasHeard = previous && previous.stamp !== ABSENT && previous.heardTick > (restartTick ?? 0)
-  return restartTick && !hasHeard ? { kind: 'restarted', tick: restartTick, node, hops: [] } : undefined
-}
-
-/** Returns the latest lost message that would have brought a running member's newer stamp before a timeout. */
-function lossBefore({ run, member, entries }: Source, timeout: EntryChange): Cause | undefined {
-  const { trace, frame, protocol, schedule } = run
-  const { params } = schedule.scenario
-  const held = timeout.previous?.stamp ?? ABSENT
-  const last = Math.floor(timeout.tick / trace.ticksPerRound)
-  const rounds = range(Math.max(trace.heldFrom(last + 1), last - MAX_ROUNDS_BACK + 1), last + 1)
-  if (frame.up[member] !== 1 || rounds.some((round) => isFlooded(trace, round))) return undefined
-
-  const carriesStamp = ({ from, kind }: InFlightMessage): boolean => {
-    const purpose = presenterFor(protocol).purposeOf(protocol.messageKinds[kind]?.name ?? '', params)
-    if (purpose === 'beat') return from === member
-    // With direct heartbeats, a gossiped counter does not count.
-    return ['push', 'push-pull', 'reply'].includes(purpose) && params.carrier !== 'direct'
-  }
-  // A timestamp that is too old by the node's clock would not have prevented the timeout.
-  const isFresh = (stamp: number): boolean =>
-    !isTimestamp(protocol) ||
-    schedule.clockOf(timeout.node).at(timeout.tick) - stamp <= Number(params.tFailMs)
-  const wasNewer = ({ from, sentTick }: InFlightMessage): boolean => {
-    let sent = entries[from]
-    // The member writes its own stamp in the tick in which it sends it.
-    while (sent?.previous && sent.tick >= sentTick + Number(from === member)) sent = sent.previous
-    return sent?.belief === LIVE && sent.stamp > held && isFresh(sent.stamp)
-  }
-  const flight = messagesSentBetween(trace, rounds[0] ?? last, last).findLast((one) => {
-    const isLostInTime = one.loss !== null && one.loss.reason !== GONE && one.dueTick < timeout.tick
-    return one.to === timeout.node && isLostInTime && carriesStamp(one) && wasNewer(one)
-  })
-  if (!flight) return undefined
-  const hop: Hop = { ...messageOf(flight), content: 'stamp', isLost: true }
-  return { kind: 'lost', tick: flight.sentTick, node: flight.from, hops: [hop] }
-}
-
 /**
  * Returns the member's outage as a cause, if it still lasts or it explains the accusation. An outage that began after
  * the accusation is ignored.
@@ -417,9 +316,4 @@ export function isOwnCount(run: Run, change: EntryChange): boolean {
   if (!presenterFor(run.protocol).countsReports || !becameFailed) return false
   const kind = happeningOf(run, change)?.flight?.kind
   return run.protocol.messageKinds[kind ?? -1]?.name !== 'fail'
-}
-
-function happeningOf(run: Run, { tick, position }: EntryChange) {
-  const { happenings } = happeningsOf(run, Math.floor(tick / run.trace.ticksPerRound))
-  return happenings.find(({ after }) => after === position)
 }
