@@ -22,8 +22,7 @@ export const enAges = {
     loss: (_member: number): string => 'loss',
     delay: (_member: number): string => 'delay',
   },
-  wrongClock: (node: number): string => `${nodeName(node)}’s clock goes wrong`,
-  rightClock: (node: number): string => `${nodeName(node)}’s clock is corrected`,
+  wrongClock: (node: number): string => `${nodeName(node)}’s clock wrong`,
   verdicts: {
     'false-positive': (member: number): string => `wrongly presumes ${nodeName(member)} dead`,
     'out-of-date': (member: number): string => `presumes ${nodeName(member)} dead: out of date`,

@@ -22,7 +22,6 @@ export const zhAges: typeof enAges = {
     delay: () => '延迟',
   },
   wrongClock: (node) => `${nodeName(node)} 的时钟出错`,
-  rightClock: (node) => `${nodeName(node)} 的时钟已校正`,
   verdicts: {
     'false-positive': (member) => `判定 ${nodeName(member)} 失效（误报）`,
     'out-of-date': (member) => `判定 ${nodeName(member)} 失效（判断已过时）`,

@@ -173,15 +173,20 @@ function AgeLines({
     .defined(([, value]) => value !== null)
     .x(([tick]) => unclampedX(tick) - left)
     .y(([, value]) => unclampedY(value ?? 0) - top)
-  const faults = sort([...ages.networkFaults, ...ages.outages], ({ tick }) => tick)
+  // A clock that is still wrong gets no band, which would hide that of a later crash.
+  const clocks = ages.wrongClocks
+    .map((clock) => ({ ...clock, isBand: clock.endTick < ages.nowTick }))
+    .filter(({ tick, isBand }) => isBand || tick > ages.domain[0])
+  const others = [...ages.networkFaults, ...ages.outages].map((one) => ({
+    ...one,
+    isBand: !isOnset(one.kind),
+  }))
+  const faults = sort([...clocks, ...others], ({ tick }) => tick)
   const labels: { readonly text: string; readonly from: number; readonly to: number }[] = []
   // Where two would overlap, the member's own fault explains more than the network's, and a later one more than an earlier.
   const named = [
     ...ages.networkFaults.map(({ kind, tick }) => ({ tick, text: t.faults[kind](ages.member) })),
-    ...ages.wrongClocks.flatMap(({ node, tick, endTick }) => [
-      { tick, text: t.wrongClock(node) },
-      ...(endTick < ages.nowTick ? [{ tick: endTick, text: t.rightClock(node) }] : []),
-    ]),
+    ...ages.wrongClocks.map(({ node, tick }) => ({ tick, text: t.wrongClock(node) })),
     ...ages.outages.flatMap(({ kind, tick }) =>
       kind === 'absence' ? [] : { tick, text: t.faults[kind](ages.member) },
     ),
@@ -195,21 +200,14 @@ function AgeLines({
   }
   return (
     <>
-      {faults.map(({ kind, tick, endTick }, index) => (
+      {faults.map(({ tick, endTick, isBand }, index) => (
         <path
-          // biome-ignore lint/suspicious/noArrayIndexKey: two partitions may begin together.
+          // biome-ignore lint/suspicious/noArrayIndexKey: two faults may begin together.
           key={index}
-          className={isOnset(kind) ? 'onset' : 'outage'}
-          d={`M${x(tick)},${top}${isOnset(kind) ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
+          className={isBand ? 'outage' : 'onset'}
+          d={`M${x(tick)},${top}${isBand ? `H${x(endTick ?? ages.nowTick)}` : ''}V${bottom}H${x(tick)}z`}
         />
       ))}
-      {ages.wrongClocks
-        .flatMap(({ tick, endTick }) => [tick, endTick])
-        .filter((tick) => tick > ages.domain[0] && tick < ages.nowTick)
-        .map((tick, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two clocks may go wrong together.
-          <path key={index} className="onset" d={`M${x(tick)},${top}V${bottom}`} />
-        ))}
       {labels.map(({ text, from }) => (
         <text key={text} className="outage-label" x={from} y={top - 2}>
           {text}
