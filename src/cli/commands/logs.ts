@@ -112,14 +112,15 @@ function wayOut(doubt: TimeDoubt, { shortest }: HostNames): string[] {
     case 'dates':
       return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
     case 'clock':
-    case 'unanswered': {
+    case 'unanswered':
+    case 'late-start': {
       const { kind, behind, ahead, gapMs } = doubt
       // A reaction before its accusation gives only a minimum.
       const [orMore, orLess] = kind === 'clock' ? [' or more', ' or less'] : ['', '']
       return [
         `If ${behind.name} is behind, add ${offsetFlag(behind.host, gapMs)}${orMore}.`,
         `If ${ahead.name} is ahead, add ${offsetFlag(ahead.host, -gapMs)}${orLess}.`,
-        `If both clocks are right, add ${offsetFlag(behind.host, 0)}.`,
+        `If the clocks are right, add ${offsetFlag(behind.host, 0)}.`,
       ]
     }
     case 'skew': {

@@ -279,6 +279,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `At ${place}, ${host} reacts to an accusation ${longDuration(gapMs)} before ${accuser} logs it. Either their clocks differ by at least that much, or these are two outages.`,
         unanswered: (place: string, behind: string, ahead: string, gapMs: number): string =>
           `The suspicion at ${place} is neither refuted nor confirmed, but the member refutes one ${longDuration(gapMs)} away from it. Either the clocks of ${behind} and ${ahead} differ by about that much, or these are two outages.`,
+        'late-start': (place: string, peer: string, member: string, gapMs: number): string =>
+          `At ${place}, ${member} starts ${longDuration(gapMs)} after ${peer} logged its join, and no peer sees it come back. Either their clocks differ by about that much, or ${member} restarted.`,
         skew: (place: string, clocks: readonly { name: string; offsetMs: number }[]): string =>
           `The hosts log the same changes at different times, as at ${place}, and the outages depend on whose clock is right. The logs suggest that ${names(clocks.map(({ name, offsetMs }) => `${name} is ${longDuration(Math.abs(offsetMs))} ${offsetMs > 0 ? 'behind' : 'ahead'}`))}.`,
         untimed: (place: string): string =>

@@ -274,16 +274,36 @@ describe('a suspicion without an outcome, near one that was refuted', () => {
     expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
   })
 
+  test('is asked about for each host, but one answer says that all clocks are right', async () => {
+    const hosts = { ...refuted, birch: [suspect('09:10:21')], elm: [suspect('09:10:41')] }
+    expect((await read(hosts, '--offset=birch=-20s')).stderr).toContain('--offset elm=-40s')
+    expect((await read(hosts, '--offset=cedar=20s')).stderr).toContain('add --offset elm=-20s.')
+    expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
+  })
+
   test.each([
     [
       'it is refuted too',
       { birch: [suspect('09:10:21')], cedar: [...refuted.cedar, refute('09:10:22', 'birch')] },
     ],
     ['a verdict follows', { birch: [suspect('09:10:21'), serf('2026-03-04T09:10:25Z', 'Failed')] }],
+    ['its host’s earlier one is the refuted one', { alder: [...refuted.alder, suspect('09:11:00')] }],
     ['it is minutes later', { birch: [suspect('09:13:00')] }],
   ])('is a second outage if %s', async (_, hosts) => {
     expect((await read({ ...refuted, ...hosts })).outages).toHaveLength(2)
   })
+})
+
+test('a start that no peer sees as a return is a restart only if the clocks are right', async () => {
+  const at = (time, what) => serf(`2026-03-04T${time}Z`, what)
+  const hosts = { alder: [at('09:09:40', 'Join'), at('09:10:00', 'Failed')], cedar: [at('09:10:40', 'Join')] }
+  const endingOf = async (...args) => (await read(...args)).report.outages.map(({ ending }) => ending)
+  expect((await read(hosts)).stderr).toMatch(
+    /cedar\.log:2.*cedar starts 1.min after alder.*--offset cedar=-60s/,
+  )
+  expect(await endingOf(hosts, '--offset=cedar=-60s')).toEqual(['unknown'])
+  expect(await endingOf(hosts, '--offset=alder=0s')).toEqual(['restarted'])
+  expect(await endingOf({ ...hosts, alder: [...hosts.alder, at('09:10:41', 'Join')] })).toEqual(['restarted'])
 })
 
 describe('hosts that log the same changes at different times', () => {

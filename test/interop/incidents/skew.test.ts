@@ -34,6 +34,7 @@ async function countIn(hosts: HostLogs) {
     const doubt = timeDoubtOf(read.value, { offsetsMs }, { ...built, outages })
     if (!doubt || questions === MAX_QUESTIONS) return { count: outages.length, isAsked: questions > 0 }
     if (doubt.kind === 'clock') offsetsMs.set(doubt.behind.host, doubt.gapMs)
+    if (doubt.kind === 'late-start') offsetsMs.set(doubt.ahead.host, -doubt.gapMs)
     if (doubt.kind === 'unanswered') {
       const isAhead = doubt.line.file === `${doubt.ahead.name}.log`
       offsetsMs.set((isAhead ? doubt.ahead : doubt.behind).host, isAhead ? -doubt.gapMs : doubt.gapMs)

@@ -52,7 +52,8 @@ function choicesFor(doubt: TimeDoubt, { logs, logFindings }: Messages): Choices 
       return { label: logs.zoneOf(hosts), answers: [shift, ...zoneAnswers(doubt.names)] }
     }
     case 'clock':
-    case 'unanswered': {
+    case 'unanswered':
+    case 'late-start': {
       const { behind, ahead, gapMs } = doubt
       const offset = (host: string, ms: number): Corrections => ({ offsetsMs: new Map([[host, ms]]) })
       return {

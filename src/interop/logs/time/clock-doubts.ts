@@ -1,10 +1,10 @@
 /** Finds the signs that hosts' clocks differ, where the number or the length of the outages depends on it. */
 import { groupBy } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent, LogLine } from '../../../sim/trace/incident.ts'
-import { EPISODE_GAP_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
+import { EPISODE_GAP_MS, MIN_REPEAT_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
 import { type Outage, outagesOf } from '../findings/outages.ts'
 import type { Corrections, Summary } from '../incident.ts'
-import { skewsOf } from './skew.ts'
+import { MAX_SKEW_MS, skewsOf } from './skew.ts'
 import { ZONE_STEP_MS } from './time.ts'
 
 /** The `id` of a host, and what the report calls it. */
@@ -13,19 +13,25 @@ interface Clock {
   readonly name: string
 }
 
-export type ClockDoubt = { readonly line: LogLine } /**
- * Two clocks seem to be `gapMs` apart, and the logs do not show which of them is wrong. Either a reaction comes before
- * its accusation (`clock`), or a suspicion is far from the nearest refutation and has no outcome (`unanswered`).
- */ & (
-  | {
-      readonly kind: 'clock' | 'unanswered'
-      readonly behind: Clock
-      readonly ahead: Clock
-      readonly gapMs: number
-    }
-  /** The hosts log the same changes at different times. With these offsets they agree, and the outages are others. */
-  | { readonly kind: 'skew'; readonly clocks: readonly (Clock & { readonly offsetMs: number })[] }
-)
+/** Two clocks seem to be `gapMs` apart, and the logs do not show which of them is wrong. */
+interface Gap {
+  /**
+   * A reaction comes before its accusation (`clock`), a suspicion without an outcome is far from the nearest refutation
+   * (`unanswered`), or a member starts long after a peer has logged its join (`late-start`).
+   */
+  readonly kind: 'clock' | 'unanswered' | 'late-start'
+  readonly behind: Clock
+  readonly ahead: Clock
+  readonly gapMs: number
+}
+
+/** The hosts log the same changes at different times. With these offsets they agree, and the outages are others. */
+interface Skew {
+  readonly kind: 'skew'
+  readonly clocks: readonly (Clock & { readonly offsetMs: number })[]
+}
+
+export type ClockDoubt = (Gap | Skew) & { readonly line: LogLine }
 
 /** What the logs give if their times are taken as they stand. */
 export interface Reading {
@@ -38,10 +44,13 @@ export interface Reading {
 const MAX_INVERSIONS = 50
 
 export function clockDoubtOf(reading: Reading, corrections: Corrections): ClockDoubt | undefined {
+  // An offset of 0 is the answer that the clocks are right.
+  if ([...(corrections.offsetsMs?.values() ?? [])].includes(0)) return undefined
   return (
     skewDoubt(reading, corrections) ??
     inversionDoubt(reading, corrections) ??
-    unansweredDoubt(reading, corrections)
+    unansweredDoubt(reading, corrections) ??
+    lateStartDoubt(reading, corrections)
   )
 }
 
@@ -136,13 +145,20 @@ function unansweredDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDou
       const before = outage.ending === 'unknown' ? refutationsIn(own[index - 1]).at(-1) : undefined
       const refutation = before ?? refutationsIn(own[index + 1])[0]
       if (!refutation) continue
+      const { reporters } = own[index + (before ? -1 : 1)] as Outage
       for (const suspicion of linesOf(outage, 'suspect')) {
         const [earlier, later] = before ? [refutation, suspicion] : [suspicion, refutation]
         const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
         const gapMs = later.timeMs - earlier.timeMs
-        const isCorrected = offsetsMs?.has(behind.host) || offsetsMs?.has(ahead.host)
-        if (!isCorrected && gapMs > PROBE_LAG_MS && gapMs <= EPISODE_GAP_MS && suspicion.line)
-          return { kind: 'unanswered', line: suspicion.line, behind, ahead, gapMs }
+        const [member, accuser] = before ? [behind, ahead] : [ahead, behind]
+        const { line } = suspicion
+        if (!line || offsetsMs?.has(accuser.host) || gapMs <= PROBE_LAG_MS || gapMs > EPISODE_GAP_MS) continue
+        // A host that took part in the refuted outage has shown that its clock is nearly right.
+        if (reporters.includes(suspicion.observer) && gapMs > MIN_REPEAT_MS) continue
+        // Once the member's clock has been corrected, only the accuser's is left.
+        return offsetsMs?.has(member.host)
+          ? { kind: 'skew', line, clocks: [{ ...accuser, offsetMs: before ? -gapMs : gapMs }] }
+          : { kind: 'unanswered', line, behind, ahead, gapMs }
       }
     }
   return undefined
@@ -151,4 +167,31 @@ function unansweredDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDou
 /** A start is no answer, since a wrong clock can put a suspicion before the member's first start. */
 function isUnanswered({ worst, hasRefuted, ending }: Outage): boolean {
   return worst === 'suspect' && !hasRefuted && (ending === 'unknown' || ending === 'restarted')
+}
+
+/**
+ * If a member's clock is ahead, the start at the top of its log may fall into its outage, and pass for a restart. Its
+ * peers then log its join only before the outage.
+ */
+function lateStartDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+  const { events } = reading.incident
+  const restarts = reading.outages.filter(
+    ({ ending, worst, isPlanned }) => ending === 'restarted' && worst === 'dead' && !isPlanned,
+  )
+  if (restarts.length === 0) return undefined
+  const joins = groupBy(
+    events.filter(({ kind }) => kind === 'live'),
+    ({ subject }) => subject,
+  )
+  for (const { member, startMs, reporters } of restarts) {
+    const all = joins.get(member) ?? []
+    const start = all.find(({ observer }) => observer === member)
+    const seen = all.findLast(({ observer }) => observer !== member && reporters.includes(observer))
+    if (!start?.line || !seen || start.timeMs < startMs || seen.timeMs >= startMs) continue
+    const [behind, ahead] = [clockOf(seen, reading), clockOf(start, reading)]
+    const gapMs = start.timeMs - seen.timeMs
+    if (gapMs <= MAX_SKEW_MS && !offsetsMs?.has(behind.host) && !offsetsMs?.has(ahead.host))
+      return { kind: 'late-start', line: start.line, behind, ahead, gapMs }
+  }
+  return undefined
 }

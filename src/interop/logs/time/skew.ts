@@ -10,7 +10,7 @@ import { LOG_SYSTEMS } from '../parsing/systems.ts'
 /** The time that gossip takes, plus the error of times in whole seconds. */
 const SPREAD_MS = 2000
 /** Further apart, two outages more likely just resemble each other. */
-const MAX_SKEW_MS = 600_000
+export const MAX_SKEW_MS = 600_000
 /** The share of a host's logged failures that a shift has to explain. */
 const MIN_SHARE = 0.5
 /** These bound the work for one host. */
