@@ -150,7 +150,7 @@ function remedyFor(limit: Limit, timeout: number): string {
   if (limit === 'unchanged template')
     return "A template is not the student's work, and may be the wrong file. Ask for their script, or enter 0 yourself."
   if (limit === 'unclear author')
-    return 'Where the author is unclear, the Reason column names the scripts and says what to do.'
+    return 'Where the author is unclear, the reason names the scripts and says what to do.'
   if (limit === 'unopened archive') return 'Replace each archive with the files in it, and grade again.'
   return 'To give each script more memory, lower --jobs.'
 }

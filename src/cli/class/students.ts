@@ -39,6 +39,8 @@ export interface Student extends Omit<Owner, 'key' | 'isLate'> {
   readonly unread: readonly Submission[]
   /** The path of a file beside the scripts that was not graded but may hold work, such as `answer.docx`. */
   readonly otherWork?: string
+  /** The paths of the scripts that were not graded, because they may be several students'. */
+  readonly unclearPaths?: readonly string[]
 }
 
 export type StudentFile = FoundSubmission & {
@@ -97,7 +99,9 @@ export async function findStudents(args: readonly string[], context: Context): P
       ...owner,
       isExtra,
       isFromDownload,
-      ...(doubt ? { submissions: [doubt], unread: [] } : files),
+      ...(doubt
+        ? { submissions: [doubt], unread: [], unclearPaths: files.submissions.map(({ path }) => path) }
+        : files),
     })
   }
   return students

@@ -1,5 +1,5 @@
 /** `grade --fill`: writes the marks into one column of a platform's sheet, and reports whatever it could not place. */
-import { basename } from 'node:path'
+import { basename, dirname } from 'node:path'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Mark } from '../class/gradebook.ts'
 import type { Student } from '../class/students.ts'
@@ -128,7 +128,7 @@ function doubtAboutZero(result: Result, all: readonly Result[]): string | undefi
   if (problem || row.limit || passedCount(row) > 0) return undefined
   const entry = entryOf(result)
   const other = all.find((other) => other.problem && !hasNoScript(other) && mayBelongTo(other, entry))
-  if (other) return `${row.file} would get 0, but ${other.row.file} may be theirs too`
+  if (other) return `${row.file} would get 0, but ${workOf(other)} may be theirs too`
   if (!hasNoScript(result)) return undefined
   // Anyone may name a file as Canvas does, but not with an id from the sheet.
   if (student.isFromDownload && (student.isCertain || by === 'id')) return undefined
@@ -139,10 +139,10 @@ function doubtAboutZero(result: Result, all: readonly Result[]): string | undefi
 function doubtAboutBetterWork(result: Result, all: readonly Result[]): string | undefined {
   if (!isFilled(result)) return undefined
   const unmatched = all.filter(({ problem, student }) => problem && !student.platform && !student.isExtra)
-  const better = unmatched.find(
-    (other) => passedCount(other.row) > passedCount(result.row) && mayBelongTo(other, entryOf(result)),
-  )
-  return better && `${result.row.file} would get ${result.mark}, but ${better.row.file} may be theirs too`
+  const mayBeBetter = ({ student, row }: Result): boolean =>
+    student.unclearPaths ? !result.row.passed : passedCount(row) > passedCount(result.row)
+  const better = unmatched.find((other) => mayBeBetter(other) && mayBelongTo(other, entryOf(result)))
+  return better && `${result.row.file} would get ${result.mark}, but ${workOf(better)} may be theirs too`
 }
 
 /** A sheet does not say who entered a mark, so any may be the teacher's own. */
@@ -153,6 +153,10 @@ function conflictIn(column: number, result: Result): string | undefined {
   return `already has ${cell}, where the tests give ${result.mark}. To replace it, clear that cell first.`
 }
 
+function workOf({ student, row }: Result): string {
+  return student.unclearPaths ? `a script in ${student.name}` : row.file
+}
+
 function cellOf(result: Result, column: number): string {
   return entryOf(result).cells[column]?.trim() ?? ''
 }
@@ -161,11 +165,15 @@ function hasNoScript({ student, row }: Result): boolean {
   return !row.limit && row.tests.length === 0 && student.submissions.every(({ isMissing }) => isMissing)
 }
 
+/** Outside a platform's download, a file or its folder may be named after the student, their user name or their id. */
 function mayBelongTo({ student, row, entries }: Result, entry: Entry): boolean {
-  return (
-    entries.includes(entry) ||
-    (!student.platform && containsName(`${student.name} ${basename(row.file)}`, entry.name))
-  )
+  if (entries.includes(entry)) return true
+  if (student.platform) return false
+  const userName = entry.cells.find((cell) => cell.includes('@'))?.split('@')[0] ?? ''
+  return (student.unclearPaths ?? [row.file]).some((path) => {
+    const text = `${basename(student.name)} ${basename(dirname(path))} ${basename(path)}`
+    return [entry.name, entry.id, userName].some((name) => containsName(text, name))
+  })
 }
 
 function isFilled({ problem, doubt, row }: Result): boolean {
@@ -214,6 +222,8 @@ function describeRest(results: readonly Result[], roster: Roster): string {
       ...(row.limit ? [] : [hasNoScript(result) ? 'no script' : `mark ${mark}`]),
       ...notesOf(row),
     ]
+    // The sheet has no column for the reason, which says how to tell the authors apart.
+    if (student.unclearPaths) return `${row.student}: ${row.reason}`
     return problem ? `${facts.join(', ')}: ${problem}` : []
   })
   return (

@@ -64,8 +64,10 @@ function claimOf(student: Person, roster: Roster, knowsIds: boolean): Match {
 
 /** One platform's ids mean nothing on another. */
 function entriesWithId({ name, id, platform, userNames }: Person, roster: Roster): Entry[] {
-  if (platform !== roster.platform) return []
-  const keys = (userNames ?? [id ?? name]).map((key) => key.toLowerCase())
+  // A user name is also what a teacher calls a file that came in another way.
+  const isUserName = platform === undefined && roster.platform === 'Blackboard'
+  if (platform !== roster.platform && !isUserName) return []
+  const keys = (userNames ?? [id ?? basename(name).replace(EXTENSION, '')]).map((key) => key.toLowerCase())
   return roster.entries.filter((entry) => keys.includes(entry.id.toLowerCase()))
 }
 

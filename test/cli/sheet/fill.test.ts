@@ -302,3 +302,25 @@ test.each([
     code: 2,
   })
 })
+
+test.each([SIX, '{'])(
+  'a mark waits while a folder of several people’s work has the student’s name (%#)',
+  async (script) => {
+    const files = { [`${ONE}/g.js`]: script, 'emailed/Eve Adams.js': SIX, 'emailed/Student One.js': ALL }
+    const { text, stderr } = await fill(MOODLE, files, '--column', 'Grade')
+    expect(text).toBe(MOODLE)
+    expect(stderr).toMatch(/a script in emailed may be theirs too.*If so, unpack/s)
+  },
+)
+
+test('late work that is named by a user name keeps a 0 from being written', async () => {
+  const [userName] = MOODLE.match(/[\w.]+(?=@)/)
+  const files = { [`${ONE}/g.js`]: '{', [`late/${userName}.js`]: ALL }
+  expect((await fill(MOODLE, files, '--column', 'Grade')).text).toBe(MOODLE)
+})
+
+test('in Blackboard, a file that is named by a user name fills that row', async () => {
+  const sheet = exported('blackboard-download').replace('"124"', '"stwo"')
+  const { text } = await fill(sheet, { 'stwo.js': ALL, 'nobody.js': SIX }, '--column', 'Gossip lab')
+  expect(text).toBe(sheet.replace('"Yes",""', '"Yes","10"'))
+})
