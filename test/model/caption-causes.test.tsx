@@ -338,6 +338,31 @@ describe('false positives about other members', () => {
     )
   })
 
+  test('are put down to a heartbeat counter that has restarted', async () => {
+    const story = await storyOf(open([restart(300, 3)], { ...under('heartbeats'), nodes: 12 }), 480, 600)
+    expect(story).toContain('it dead: its heartbeat counter restarted below its old value.')
+    expect(story).not.toContain('news took longer')
+  })
+
+  test.each([
+    { at: 200, kind: 'cut', from: 0, to: 3 },
+    { at: 200, kind: 'firewall', node: 3 },
+  ])('are not put down to the timeout under %j', async (action) => {
+    const story = await storyOf(open([action], { ...under('all-to-all'), nodes: 12 }, 3), 201, 400)
+    expect(story).toContain('wrongly')
+    expect(story).not.toContain('news took longer')
+  })
+
+  test('are not put down to a brief pause under heavy loss', async () => {
+    const actions = [
+      { at: 100, kind: 'loss', percent: 50 },
+      { at: 200, kind: 'freeze', node: 3, forTicks: 5 },
+    ]
+    const story = await storyOf(open(actions, { ...under('all-to-all'), nodes: 12 }), 226, 300)
+    expect(story).toContain('of messages were lost')
+    expect(story).not.toContain('was paused')
+  })
+
   test('are not put down to the timeout if a slow node may be the cause', async () => {
     const story = await storyOf(open([{ at: 100, kind: 'slow', node: 2, every: 200 }]), 101, 400)
     expect(story).toContain('wrongly')
@@ -376,6 +401,21 @@ test('a member list says when its time is that of a wrong clock', async () => {
   const listOf = (observer) => plain(markupOf(<MemberList run={run} observer={observer} />, en))
   expect(listOf(2)).toContain('its clock says 1.50 s')
   expect(listOf(1)).toContain('believes at 4.50 s')
+})
+
+test('a resumed node that has taken some of its verdicts back is said to', async () => {
+  const run = open([{ at: 40, kind: 'freeze', node: 3, forTicks: 120 }])
+  expect(await captionAt(run, 161)).toMatch(
+    /^When n3 resumed, it found 4 entries .* It has since taken 3 back\.$/,
+  )
+})
+
+test('SWIM’s refutation is told once it is made, while some still hold the suspicion', async () => {
+  const run = open([{ at: 120, kind: 'freeze', node: 4, forTicks: 50 }], { ...under('swim'), nodes: 12 })
+  expect(await storyOf(run, 121, 170)).not.toContain('refuted')
+  expect(await storyOf(run, 171, 220)).toMatch(
+    /suspects? it\. It has refuted that, but the news has not reached/,
+  )
 })
 
 test('a resumed node that still holds its verdicts is said to', async () => {

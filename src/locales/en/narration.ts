@@ -52,7 +52,7 @@ export interface Accusations {
 /** Why a running member's news came too late. `wasted` means that many calls went to nodes that were down. */
 export type LateNews =
   | { readonly kind: 'lost'; readonly share: number }
-  | { readonly kind: 'wasted' }
+  | { readonly kind: 'wasted' | 'old-counter' }
   | { readonly kind: 'pause'; readonly node: number }
   | { readonly kind: 'timeout'; readonly rounds: number }
 
@@ -96,8 +96,10 @@ export const enNarration = ({ exactSeconds, list, number, percent, plural, secon
     if (cause.kind === 'pause') return `, because ${nodeName(cause.node)} was paused.`
     if (cause.kind === 'timeout')
       return `: news took longer than the timeout of ${count(Math.round(cause.rounds * 10) / 10, 'round', 'rounds')}.`
-    if (cause.kind === 'wasted') return ': calls to dead nodes slow gossip.'
-    return `, after ${percent(cause.share)} of messages were lost.`
+    if (cause.kind === 'lost') return `, after ${percent(cause.share)} of messages were lost.`
+    return cause.kind === 'wasted'
+      ? ': calls to dead nodes slow gossip.'
+      : ': its heartbeat counter restarted below its old value.'
   }
   return {
     /** Verdicts that the member's actual state contradicts. */
@@ -173,6 +175,9 @@ export const enNarration = ({ exactSeconds, list, number, percent, plural, secon
         `${nodeName(node)} is down, and ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its entry.${removed < others ? ' The rest presume it dead.' : ''}`,
       resumed: (node: number, expired: number): string =>
         `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and presumed ${plural(expired, 'that member', 'those members')} dead.`,
+      takenBack: (members: number): string => `It has since taken ${number(members)} back.`,
+      unheardRefutation: (suspicious: number): string =>
+        `It has refuted that, but the news has not reached ${plural(suspicious, 'that node', 'them')}.`,
       resumedBriefly: (node: number, expired: number): string =>
         `On resuming, ${nodeName(node)} briefly presumed ${count(expired, 'member', 'members')} dead, as its own list had aged.`,
       /** `isAlso` says that the focus member is presumed dead too. */

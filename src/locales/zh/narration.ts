@@ -40,8 +40,8 @@ export const zhNarration = ({
     if (cause.kind === 'pause') return `，因为 ${nodeName(cause.node)} 曾被暂停。`
     if (cause.kind === 'timeout')
       return `：消息传到所用的时间超过了 ${number(Math.round(cause.rounds * 10) / 10)} 轮的超时。`
-    if (cause.kind === 'wasted') return '：联系已宕机的节点拖慢了传播。'
-    return `：此前有 ${percent(cause.share)} 的消息丢失了。`
+    if (cause.kind === 'lost') return `：此前有 ${percent(cause.share)} 的消息丢失了。`
+    return cause.kind === 'wasted' ? '：联系已宕机的节点拖慢了传播。' : '：重启后，它的心跳计数低于原来的值。'
   }
   const group = (nodes: readonly number[], names: readonly number[]): string => {
     const own = nodes.filter((node) => names.includes(node)).map(nodeName)
@@ -118,6 +118,8 @@ export const zhNarration = ({
         `${nodeName(node)} 已宕机，${share(removed, others)}已将它移除${removed < others ? '，其余节点判定它失效' : ''}。`,
       resumed: (node, expired) =>
         `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是判定这些成员失效。`,
+      takenBack: (members) => `其中 ${number(members)} 个判定随后已被撤回。`,
+      unheardRefutation: () => '它已经反驳，但反驳没有传到怀疑它的节点。',
       resumedBriefly: (node, expired) =>
         `${nodeName(node)} 恢复时列表已过期，曾短暂判定 ${number(expired)} 个成员失效。`,
       othersAccused: (members, isAlso, cause = null) =>

@@ -1,10 +1,12 @@
 /** The caption's facts about running members that are wrongly presumed dead. */
+
 import { range } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { isFailed } from '../../sim/core/members/belief.ts'
+import { isFailed, SUSPECT } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { createVerdictCheck } from '../verdicts.ts'
 
 /** Returns the running members, other than `focus`, that some running node wrongly presumes dead. */
@@ -14,10 +16,24 @@ export function presumedDeadBesides(run: Run, focus: number | null): number[] {
   return running.filter((member) => member !== focus && running.some((observer) => isWrong(observer, member)))
 }
 
-/** Whether a node wrongly presumes any member dead. */
-export function presumesAnyDead(run: Run, observer: number): boolean {
+/** Counts the members that a node wrongly presumes dead. */
+export function countPresumedDead(run: Run, observer: number): number {
   const isWrong = createWrongVerdictTest(run)
-  return range(run.frame.nodes).some((member) => isWrong(observer, member))
+  return range(run.frame.nodes).filter((member) => isWrong(observer, member)).length
+}
+
+/** Whether a member has raised its incarnation above that of every suspicion that is held of it. */
+export function hasRefutedAll({ frame, protocol }: Run, member: number): boolean {
+  const { nodes, beliefs, stamps } = frame
+  const own = stamps[member * nodes + member] as number
+  const suspicions = range(nodes)
+    .filter((node) => isRunning(frame, node) && beliefs[node * nodes + member] === SUSPECT)
+    .map((node) => stamps[node * nodes + member] as number)
+  return (
+    presenterFor(protocol).suspicionOf !== undefined &&
+    suspicions.length > 0 &&
+    suspicions.every((stamp) => stamp < own)
+  )
 }
 
 /** Says how the latest fault that delays messages does so; null if none is in force. */

@@ -23,7 +23,7 @@ import { losesAllMessages } from '../simulated/sides.ts'
 import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
 import { stepCaption } from '../traced/step-caption.ts'
-import { describeDelay, presumedDeadBesides, presumesAnyDead } from './accusations.ts'
+import { countPresumedDead, describeDelay, hasRefutedAll, presumedDeadBesides } from './accusations.ts'
 import { countExpiredOnResume, type Facts, type Recordings } from './facts.ts'
 import { areDetectedAtOnce, undetectableIn } from './failures.ts'
 import { describeCut } from './harmless.ts'
@@ -166,7 +166,9 @@ const RULES = [
   rule('member-resumed', 'trace', ({ run, topic, isSplit, counts }, t, rest) => {
     const expired = isSplit() || topic.kind === 'network' ? 0 : countExpiredOnResume(run, topic.member)
     if (expired === 0) return null
-    if (presumesAnyDead(run, topic.member)) return t.narration.resumed(topic.member, expired)
+    const held = countPresumedDead(run, topic.member)
+    const resumed = t.narration.resumed(topic.member, expired)
+    if (held > 0) return held < expired ? join(t, resumed, t.narration.takenBack(expired - held)) : resumed
     const takenBack = t.narration.resumedBriefly(topic.member, expired)
     return counts.detected > 0 ? join(t, takenBack, rest()) : takenBack
   }),
@@ -274,9 +276,18 @@ const RULES = [
     const isAlso = counts.detected > counts.suspicious
     if (accused.length <= (isAlso ? FEW_OTHERS : 0)) return null
     const cause = lateNews(isAlso ? counts.node : (accused[0] as number))
-    // There is no room for both the cause and the focus member.
-    if (cause) return t.narration.othersAccused(presumedDeadBesides(run, null), false, cause)
+    const all = isAlso ? presumedDeadBesides(run, null) : accused
+    // A cause takes the place of the focus member, unless it explains only one of several verdicts.
+    const isShared = cause !== null && (all.length === 1 || !['pause', 'old-counter'].includes(cause.kind))
+    if (isShared) return t.narration.othersAccused(all, false, cause)
     return join(t, rest(), t.narration.othersAccused(accused, isAlso))
+  }),
+  rule('member-refuted', 'trace', ({ run, counts: { node, detected, suspicious } }, t, rest) => {
+    return (
+      detected === suspicious &&
+      hasRefutedAll(run, node) &&
+      join(t, rest(), t.narration.unheardRefutation(suspicious))
+    )
   }),
   rule('member-accused', 'simulated', ({ counts, lateNews }, t) => {
     const { node, detected, suspicious } = counts

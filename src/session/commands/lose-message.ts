@@ -15,7 +15,8 @@ type Arrival = Happening & { readonly flight: InFlightMessage }
 
 /**
  * Returns the message that a step offers to lose. A probe's messages stay one step, which the loss of the first leaves
- * in place. Any other loss, also among messages that wait, is a step of its own. So it is the last message, or earlier steps would be repeated.
+ * in place. Any other loss is a step of its own, also among messages that wait. It must then be the last message, or
+ * earlier steps would be repeated.
  */
 export function messageToLose({ happenings }: Step): Arrival | undefined {
   const arrivals = happenings.filter(
