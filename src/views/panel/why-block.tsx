@@ -39,7 +39,7 @@ export function WhyBlock({ run, observer, member, isBrief, isHeld }: Props) {
   })
   const shown = isPlaying ? sentences.slice(-1) : sentences
   return (
-    <div className="why" data-brief={isBrief || undefined} ref={block}>
+    <div className="why" data-brief={isBrief || undefined} data-playing={isPlaying || undefined} ref={block}>
       <h2>
         <Names>{before}</Names>
         <Select
@@ -77,16 +77,19 @@ function HopNumber({ hop }: Pick<Sentence, 'hop'>) {
   )
 }
 
-/** Keeps an element at its present height for as long as `isFixed`. */
+/** Keeps an element from shrinking for as long as `isFixed`. Its style decides whether it may grow. */
 function useSteadyHeight(isFixed: boolean) {
   const element = useRef<HTMLDivElement>(null)
   const height = useRef<number | null>(null)
   useLayoutEffect(() => {
     const block = element.current
     if (!block) return
-    if (isFixed && height.current !== null) block.style.height = `${height.current}px`
+    if (isFixed && height.current !== null) {
+      block.style.setProperty('--steady-height', `${height.current}px`)
+      block.style.minHeight = 'var(--steady-height)'
+    }
     if (isFixed) return
-    block.style.removeProperty('height')
+    block.removeAttribute('style')
     height.current = block.offsetHeight
   })
   return element
