@@ -64,6 +64,7 @@ export const enWhy = ({ list, number, plural, exactSeconds }: Format) => {
       return `With ${errors}, the timestamp ${tense === 'past' ? 'was' : 'is'} ${subtraction} ${isFuture ? 'in the future' : 'old'}`
     },
     wrongClock: ({ node, aheadMs }: WrongClock) => `${n(node)}’s clock is ${error(aheadMs)}`,
+    cutOff: (member: number) => `A partition had cut ${n(member)} off.`,
     heldBack: ({ node, aheadMs }: WrongClock) =>
       `${n(node)}’s clock was ${error(aheadMs)}, which held its timestamp back.`,
     rejected: ({ node, aheadMs }: WrongClock, observer: number) =>

@@ -44,6 +44,7 @@ export const zhWhy = ({ number, exactSeconds }: Format): ReturnType<typeof enWhy
     skewedAge: (clocks, subtraction, isFuture) =>
       `${clocks.map(wrongClock).join('，')}，因此时间戳${isFuture ? '超前' : '距今'} ${subtraction}`,
     wrongClock,
+    cutOff: (member) => `网络分区隔开了 ${n(member)}。`,
     heldBack: (clock) => `${wrongClock(clock)}，其时间戳因此落后。`,
     rejected: (clock, observer) => `${wrongClock(clock)}，${n(observer)} 因此不接受它的新时间戳。`,
     onClock: (time, node, drift) => `${time}（按 ${driftingClock(node, drift)}）`,

@@ -3,9 +3,11 @@
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { entriesAt } from '../../sim/trace/queries/entry-history.ts'
-import { truthDuring } from '../../sim/trace/queries/outages.ts'
+import { outagesAt, truthDuring } from '../../sim/trace/queries/outages.ts'
+import { cutSides } from '../../sim/trace/queries/partitions.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
 import { skewMsAt } from '../simulated/clock-skew.ts'
+import { losesAllMessages } from '../simulated/sides.ts'
 import type { Cause, Question } from './cause.ts'
 import { describeSkewedAge, driftOf } from './clocks.ts'
 
@@ -13,6 +15,23 @@ type TimedOut = Cause & { kind: 'timed-out' }
 
 /** Returns a clause, which the verdict completes. */
 export function describeTimeout(source: Question, cause: TimedOut): string {
+  const { t, member } = source
+  const clause = describeWait(source, cause)
+  return wasCutOff(source, cause) ? [t.why.cutOff(member), clause].join(t.steps.space) : clause
+}
+
+/** Whether a partition lay between the two at the end of the wait, or else just before the member stopped. */
+function wasCutOff({ run: { trace, frame, schedule }, member }: Question, { node, tick }: TimedOut): boolean {
+  const stop = outagesAt(trace, frame.tick).find(
+    (outage) => outage.node === member && outage.tick <= tick && tick < (outage.endTick ?? Infinity),
+  )
+  const lastTick = (stop?.tick ?? tick) - 1
+  if (lastTick < 0 || losesAllMessages(schedule, lastTick + 1)) return false
+  const sides = cutSides(schedule, lastTick, new Uint8Array(frame.nodes).fill(1))
+  return sides[node] !== sides[member]
+}
+
+function describeWait(source: Question, cause: TimedOut): string {
   const { run, t } = source
   const { reasons } = t.why
   const { node, tick, isSinceStamp, heardTick } = cause

@@ -2,6 +2,7 @@
 import './age-chart.css'
 import { greatest, line, sort, ticks } from 'd3'
 import { useEffect } from 'react'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { type AgePoint, type Ages, ageMeasureOf, readAges } from '../../model/simulated/ages.ts'
 import { observerInStep } from '../../model/simulated/current-step.ts'
@@ -155,6 +156,46 @@ function AgeSection({ run, ages, timeout, isLow }: SectionProps) {
 /** These faults get a line where they begin, and the others a band. */
 const isOnset = (kind: string): boolean => kind === 'loss' || kind === 'delay'
 
+interface Label {
+  readonly text: string
+  readonly from: number
+  readonly to: number
+}
+
+/**
+ * Names the faults above the plot. Two that would overlap share a label if that fits. Otherwise the member's own fault
+ * explains more than the network's, and a later one more than an earlier.
+ */
+function placeLabels(ages: Ages, { ages: t, format }: Messages, { left, right, x }: ChartLayout): Label[] {
+  const named = [
+    ...ages.networkFaults.map(({ kind, tick }) => ({ tick, text: t.faults[kind](ages.member) })),
+    ...ages.wrongClocks.map(({ node, tick }) => ({ tick, text: t.wrongClock(node) })),
+    ...ages.outages.flatMap(({ kind, tick }) =>
+      kind === 'absence' ? [] : { tick, text: t.faults[kind](ages.member) },
+    ),
+  ]
+  const labelAt = (start: number, text: string): Label => {
+    const width = widthInEms(text) * FONT_PX * fontScale()
+    const from = Math.min(start, right - width)
+    return { text, from, to: from + width + LABEL_GAP_PX }
+  }
+  const overlap = (a: Label, b: Label): boolean => a.from < b.to && b.from < a.to
+  let labels: Label[] = []
+  for (const { text, tick } of named.toReversed()) {
+    if (labels.some((other) => other.text.includes(text))) continue
+    const own = labelAt(x(tick), text)
+    const rival = labels.find((other) => overlap(own, other))
+    const others = labels.filter((other) => other !== rival)
+    const both = rival && sort([own, rival], ({ from }) => from)
+    const label = both
+      ? labelAt(Math.min(own.from, rival.from), format.list(both.map((one) => one.text)))
+      : own
+    const fits = (!rival || label.from >= left) && !others.some((other) => overlap(label, other))
+    if (fits) labels = [...others, label]
+  }
+  return labels
+}
+
 /** The lines have gaps and run off the top of the chart, so they are not series. */
 function AgeLines({
   ages,
@@ -165,7 +206,7 @@ function AgeLines({
   readonly limit: number
   readonly layout: ChartLayout
 }) {
-  const t = useMessages().ages
+  const t = useMessages()
   const { left, right, top, bottom, x, y } = layout
   const unclampedX = x.copy().clamp(false)
   const unclampedY = y.copy().clamp(false)
@@ -182,22 +223,7 @@ function AgeLines({
     isBand: !isOnset(one.kind),
   }))
   const faults = sort([...clocks, ...others], ({ tick }) => tick)
-  const labels: { readonly text: string; readonly from: number; readonly to: number }[] = []
-  // Where two would overlap, the member's own fault explains more than the network's, and a later one more than an earlier.
-  const named = [
-    ...ages.networkFaults.map(({ kind, tick }) => ({ tick, text: t.faults[kind](ages.member) })),
-    ...ages.wrongClocks.map(({ node, tick }) => ({ tick, text: t.wrongClock(node) })),
-    ...ages.outages.flatMap(({ kind, tick }) =>
-      kind === 'absence' ? [] : { tick, text: t.faults[kind](ages.member) },
-    ),
-  ]
-  for (const { text, tick } of named.toReversed()) {
-    const width = widthInEms(text) * FONT_PX * fontScale()
-    const from = Math.min(x(tick), right - width)
-    const to = from + width + LABEL_GAP_PX
-    if (labels.every((other) => other.text !== text && (to <= other.from || from >= other.to)))
-      labels.push({ text, from, to })
-  }
+  const labels = placeLabels(ages, t, layout)
   return (
     <>
       {faults.map(({ tick, endTick, isBand }, index) => (
