@@ -4,8 +4,10 @@ import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'
+import { readMemberLists } from '../../src/model/lists/rows.ts'
 import { readCluster } from '../../src/model/read.ts'
 import { latestDetection } from '../../src/model/trade-off.ts'
+import { readWhy } from '../../src/model/why/sentences.ts'
 import { ORIGINAL_SYSTEM } from '../../src/session/original-system.ts'
 import { isFailed } from '../../src/sim/core/members/belief.ts'
 import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
@@ -169,7 +171,22 @@ describe('a wrong clock', () => {
     ['a node that never wrote a timestamp with it', [offset(6000), ...kills(100, 2)], {}],
     ['clocks that are all wrong in the same way', [0, 1, 2, 3, 4].map((node) => offset(500, node)), {}],
   ])('is not blamed with %s', async (_, actions, raw) => {
-    expect(await storyOf(open(actions, raw), 101, 400)).not.toMatch(/’s clock/)
+    expect(await storyOf(open(actions, raw), 101, 400)).not.toMatch(
+      /’s clock(?!.*, but these timeouts do not)/,
+    )
+  })
+
+  test.each(['heartbeats', 'swim', 'phi'])('is said not to matter under %s', async (protocol) => {
+    expect(await captionAt(open([offset(6000)], under(protocol)), 120)).toMatch(
+      / n2’s clock is 6 s ahead, but these timeouts do not use the time of day\.$/,
+    )
+  })
+
+  test.each([
+    ['redis', offset(100)],
+    ['heartbeats', drift(100)],
+  ])('is not called harmless under %s after %j', async (protocol, action) => {
+    expect(await storyOf(open([action], under(protocol)), 101, 200)).not.toContain('time of day')
   })
 })
 
@@ -212,7 +229,7 @@ describe('a kill before anyone knows the node', () => {
   test('is never detected, and the caption’s advice works', async () => {
     const run = open([...kills(0, 3), restart(400, 3), ...kills(440, 3)], ORIGINAL_SYSTEM)
     expect(await storyOf(run, 1, 400)).toBe(
-      'n3 is down, but no node knows it, so none will detect that. Restart it, play a few rounds, and kill it again.',
+      'n3 is down, but no node has heard of it, so none will detect that. Restart it, play a few rounds, and kill it again.',
     )
     expect(await captionAt(run, 700)).toContain('4 of 4 nodes have removed its entry')
   })
@@ -409,6 +426,36 @@ test('a resumed node that has taken some of its verdicts back is said to', async
     /^When n3 resumed, it found 4 entries .* It has since taken 3 back\.$/,
   )
 })
+
+test('a member that died during a pause is not among those that the resumed node took back', async () => {
+  const run = open([...kills(60, 2), { at: 40, kind: 'freeze', node: 0, forTicks: 140 }])
+  expect(await captionAt(run, 190)).toMatch(/found 4 entries .* presumed those members dead\.$/)
+  expect(await captionAt(run, 200)).toMatch(/^On resuming, n0 briefly presumed 3 members dead/)
+})
+
+test('in an even split, Redis’s sides only suspect each other, and the caption says why', async () => {
+  const run = open([{ at: 120, kind: 'partition', members: '0-5' }], { ...under('redis'), nodes: 12 })
+  expect(await captionAt(run, 500)).toBe(
+    'The network is split 6 + 6, and each side suspects the other. Only a majority can declare a FAIL.',
+  )
+})
+
+test.each([
+  [4, 60, true],
+  [2, 60, false],
+  [4, 90, false],
+])(
+  'n%i’s verdict on n1, with a split at tick %i and a kill at 80, names the partition: %s',
+  async (observer, at, isNamed) => {
+    const run = open([{ at, kind: 'partition', members: '0-2' }, ...kills(80, 1)], { nodes: 12 })
+    await drawAt(run, 190)
+    const { text } = readWhy(run, readMemberLists(run, en), observer, 1, en).sentences.at(-1)
+    expect([text.includes('presumed n1 dead'), text.startsWith('A partition had cut n1 off.')]).toEqual([
+      true,
+      isNamed,
+    ])
+  },
+)
 
 test('SWIM’s refutation is told once it is made, while some still hold the suspicion', async () => {
   const run = open([{ at: 120, kind: 'freeze', node: 4, forTicks: 50 }], { ...under('swim'), nodes: 12 })

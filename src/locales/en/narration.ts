@@ -146,10 +146,12 @@ export const enNarration = ({ exactSeconds, list, number, percent, plural, secon
         const [other, it] = sides.length > 2 ? ['the others', 'them'] : ['the other', 'it']
         if (entries === 0) return `${split}, and the sides do not know of each other.`
         if (alive + suspected === 0) return `${split}, and each side wrongly presumes ${other} dead.`
+        if (suspected === entries) return `${split}, and each side suspects ${other}.`
         if (alive === 0) return `${split}, and each side suspects ${other}, or presumes ${it} dead.`
         if (alive === entries) return `${split}, but each side still lists ${other} as alive.`
         return `${split}, and ${number(alive)} of ${number(entries)} entries across it still ${plural(alive, 'says', 'say')} “alive”.`
       },
+      needsMajority: 'Only a majority can declare a FAIL.',
       apart: (groups: readonly number[], awaited: keyof typeof AWAITED | null): string =>
         `The network works, but the cluster is split${parts(groups)}.${awaited ? ` ${AWAITED[awaited]}` : ''}`,
       whole: 'The network is no longer split.',
@@ -226,7 +228,7 @@ export const enNarration = ({ exactSeconds, list, number, percent, plural, secon
       },
       undetectable(focus: number, down: readonly number[]): string {
         const it = down.length > 1 ? 'them' : 'it'
-        return `${stopped({ focus, down, paused: [] })}, but no node knows ${it}, so none will detect that. Restart ${it}, play a few rounds, and kill ${it} again.`
+        return `${stopped({ focus, down, paused: [] })}, but no node has heard of ${it}, so none will detect that. Restart ${it}, play a few rounds, and kill ${it} again.`
       },
       /** A sentence about several members leaves less room. */
       atOnce: (areSeveral: boolean): string =>
@@ -263,6 +265,8 @@ export const enNarration = ({ exactSeconds, list, number, percent, plural, secon
       },
       alsoClock: (node: number, aheadMs: number): string =>
         `Also, ${nodeName(node)}’s clock is ${skew(aheadMs)}.`,
+      unusedClock: (node: number, aheadMs: number): string =>
+        `${nodeName(node)}’s clock is ${skew(aheadMs)}, but these timeouts do not use the time of day.`,
       observerClock: (node: number, aheadMs: number): string =>
         `${nodeName(node)}’s clock is ${skew(aheadMs)}, so its timeouts end ${aheadMs > 0 ? 'early' : 'late'}.`,
       formerClock: (node: number, aheadMs: number, hasExpired: boolean): string =>

@@ -95,10 +95,12 @@ export const zhNarration = ({
         if (entries === 0) return `${split}，各分区互不知道对方的存在。`
         if (alive + suspected === 0)
           return `${split}，${sides.length > 2 ? '各' : '两个'}分区都误认为对方已失效。`
+        if (suspected === entries) return `${split}，各分区都怀疑对方。`
         if (alive === 0) return `${split}，各分区都怀疑对方，或判定对方失效。`
         if (alive === entries) return `${split}，但各分区仍认为对方存活。`
         return `${split}，关于对方的 ${number(entries)} 个条目中有 ${number(alive)} 个仍为存活。`
       },
+      needsMajority: '只有多数节点同意，才能标记为 FAIL。',
       apart: (groups, awaited) =>
         `网络是连通的，但集群已分裂：${parts(groups)}。${awaited ? AWAITED[awaited] : ''}`,
       whole: '网络分区已结束。',
@@ -190,6 +192,8 @@ export const zhNarration = ({
         return areRemoved ? `它已移除 ${members}。` : `它错误地判定 ${members}失效。`
       },
       alsoClock: (node, aheadMs) => `此外，${nodeName(node)} 的时钟${skew(aheadMs)}。`,
+      unusedClock: (node, aheadMs) =>
+        `${nodeName(node)} 的时钟${skew(aheadMs)}，但这里的超时只计时长，不看当前时刻。`,
       observerClock: (node, aheadMs) =>
         `${nodeName(node)} 的时钟${skew(aheadMs)}，因此它会${aheadMs > 0 ? '提前' : '推迟'}判定超时。`,
       formerClock: (node, aheadMs, hasExpired) =>

@@ -16,10 +16,10 @@ export function presumedDeadBesides(run: Run, focus: number | null): number[] {
   return running.filter((member) => member !== focus && running.some((observer) => isWrong(observer, member)))
 }
 
-/** Counts the members that a node wrongly presumes dead. */
-export function countPresumedDead(run: Run, observer: number): number {
+/** Whether a node wrongly presumes any member dead. */
+export function presumesAnyDead(run: Run, observer: number): boolean {
   const isWrong = createWrongVerdictTest(run)
-  return range(run.frame.nodes).filter((member) => isWrong(observer, member)).length
+  return range(run.frame.nodes).some((member) => isWrong(observer, member))
 }
 
 /** Whether a member has raised its incarnation above that of every suspicion that is held of it. */

@@ -4,9 +4,11 @@ import { range } from 'd3'
 import type { Accusations, ClockEffect } from '../../locales/en/narration.ts'
 import type { Run } from '../../session/session.ts'
 import { isFailed, REMOVED, STALE } from '../../sim/core/members/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
 import { skewMsAt } from '../simulated/clock-skew.ts'
 import { actualSides } from '../simulated/sides.ts'
@@ -88,6 +90,22 @@ function readFastClock({ run }: Source, node: number): WrongClock | null {
   if (aheadMs <= 0 || !pairs.some(isEarly)) return null
   const beliefs = pairs.map((pair) => frame.beliefs[pair] as number)
   return { node, aheadMs, effect: 'fast', accusations: accusationsIn(beliefs, true) }
+}
+
+/** Returns by how much a node's wall clock was set ahead, if the protocol's timeouts do not read that clock. */
+export function readUnusedSkew(run: Run, node: number): number | null {
+  const { frame, schedule, protocol } = run
+  const usesDurations = protocol.stamp === 'heartbeat' || presenterFor(protocol).suspicionOf !== undefined
+  if (!usesDurations || !detectsFailures(protocol) || schedule.scenario.code) return null
+  const own = schedule.activeFaults.flatMap(({ fault, action, from, until }) =>
+    fault.category === 'clock' && fault.node(action) === node && from < frame.tick && frame.tick <= until
+      ? fault
+      : [],
+  )
+  // A drift changes durations too.
+  if (own.length === 0 || own.some(({ drift }) => drift)) return null
+  const aheadMs = skewMsAt(run, node, Math.ceil(frame.tick) - 1)
+  return Math.abs(aheadMs) < MIN_SKEW_MS ? null : aheadMs
 }
 
 function accusationsIn(beliefs: readonly number[], isAccuser: boolean): Accusations | null {

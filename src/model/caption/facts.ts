@@ -117,7 +117,7 @@ function readCommon(source: Source, counts: DetectionCounts, t: Messages) {
       return clock?.accusations ? clock : null
     },
     lateNews: (member: number) =>
-      run.samples || hasCause() || countExpiredOnResume(run, counts.node) > 0
+      run.samples || hasCause() || expiredOnResume(run, counts.node).length > 0
         ? null
         : readLateNews(run, member),
   }
@@ -243,19 +243,23 @@ function readComeback(run: Run, { kind, member: focus }: Topic) {
 /** For how long the caption tells what a resumed node concluded. */
 const RESUME_ROUNDS = 2
 
-/** A resumed node may take its verdicts back at once, so that only the count of false positives shows them. */
-export function countExpiredOnResume({ trace, frame, protocol, schedule }: Run, member: number): number {
-  if (!protocol.bySilence || schedule.scenario.code) return 0
+/**
+ * Returns the members that a node gave up as it resumed. It may take its verdicts back at once, so that only the count
+ * of false positives shows them.
+ */
+export function expiredOnResume({ trace, frame, protocol, schedule }: Run, member: number): number[] {
+  if (!protocol.bySilence || schedule.scenario.code) return []
   const last = transitionsOf(schedule).findLast(
     ({ tick, change }) => change.node === member && tick < frame.tick,
   )
-  if (last?.before !== 'frozen' || last.after !== 'up') return 0
+  if (last?.before !== 'frozen' || last.after !== 'up') return []
   const round = Math.floor(last.tick / trace.ticksPerRound)
-  if (frame.tick - last.tick > RESUME_ROUNDS * trace.ticksPerRound || !trace.holds(round)) return 0
+  if (frame.tick - last.tick > RESUME_ROUNDS * trace.ticksPerRound || !trace.holds(round)) return []
   return actsOf(trace, round)
     .filter(
       (act) =>
         act.kind === 'wake' && act.node === member && act.tick === last.tick && act.after <= frame.tick,
     )
-    .flatMap(({ changes }) => changes.filter(({ from }) => from === LIVE)).length
+    .flatMap(({ changes }) => changes.filter(({ from }) => from === LIVE))
+    .map((change) => change.member)
 }

@@ -11,6 +11,7 @@ import type { Messages } from '../../locales/index.ts'
 import { showsOpening } from '../../session/opening.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
 import { explicitMember } from '../../session/topic/topic-reducer.ts'
+import { LIVE } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
@@ -23,8 +24,9 @@ import { losesAllMessages } from '../simulated/sides.ts'
 import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
 import { stepCaption } from '../traced/step-caption.ts'
-import { countPresumedDead, describeDelay, hasRefutedAll, presumedDeadBesides } from './accusations.ts'
-import { countExpiredOnResume, type Facts, type Recordings } from './facts.ts'
+import { describeDelay, hasRefutedAll, presumedDeadBesides, presumesAnyDead } from './accusations.ts'
+import { readUnusedSkew } from './clocks.ts'
+import { expiredOnResume, type Facts, type Recordings } from './facts.ts'
 import { areDetectedAtOnce, undetectableIn } from './failures.ts'
 import { describeCut } from './harmless.ts'
 import { countAcross, hasPartitionEnded, separateGroups } from './partition.ts'
@@ -120,7 +122,9 @@ const RULES = [
     if (!isSplit() || topic.kind === 'member') return null
     if (!detectsFailures(run.protocol) || !isRunning(run.frame, topic.member)) return null
     const { alive, suspected, entries } = countAcross(run)
-    return t.narration.across(sizes(), alive, suspected, entries)
+    const across = t.narration.across(sizes(), alive, suspected, entries)
+    const needsVotes = presenterFor(run.protocol).countsReports && alive === 0 && suspected > 0
+    return needsVotes ? join(t, across, t.narration.needsMajority) : across
   }),
   rule('split-member', 'trace', ({ run, isSplit, sizes }, t, rest) => {
     return (
@@ -164,12 +168,17 @@ const RULES = [
 
   // What a pause or a partition has left behind
   rule('member-resumed', 'trace', ({ run, topic, isSplit, counts }, t, rest) => {
-    const expired = isSplit() || topic.kind === 'network' ? 0 : countExpiredOnResume(run, topic.member)
-    if (expired === 0) return null
-    const held = countPresumedDead(run, topic.member)
-    const resumed = t.narration.resumed(topic.member, expired)
-    if (held > 0) return held < expired ? join(t, resumed, t.narration.takenBack(expired - held)) : resumed
-    const takenBack = t.narration.resumedBriefly(topic.member, expired)
+    const { member } = topic
+    const expired = isSplit() || topic.kind === 'network' ? [] : expiredOnResume(run, member)
+    const back = expired.filter(
+      (other) => run.frame.beliefs[member * run.frame.nodes + other] === LIVE,
+    ).length
+    if (expired.length > 0 && presumesAnyDead(run, member)) {
+      const resumed = t.narration.resumed(member, expired.length)
+      return back > 0 ? join(t, resumed, t.narration.takenBack(back)) : resumed
+    }
+    if (back === 0) return null
+    const takenBack = t.narration.resumedBriefly(member, back)
     return counts.detected > 0 ? join(t, takenBack, rest()) : takenBack
   }),
   rule('sides-reunited', 'trace', ({ healing }, t) => {
@@ -292,6 +301,10 @@ const RULES = [
   rule('member-accused', 'simulated', ({ counts, lateNews }, t) => {
     const { node, detected, suspicious } = counts
     return detected > 0 && t.narration.falsePositive(node, detected - suspicious, suspicious, lateNews(node))
+  }),
+  rule('clock-unused', 'simulated', ({ run, counts }, t, rest) => {
+    const aheadMs = readUnusedSkew(run, counts.node)
+    return aheadMs !== null && join(t, rest(), t.narration.unusedClock(counts.node, aheadMs))
   }),
   rule(
     'member-alone',

@@ -269,7 +269,7 @@ test.each([
     [...[0, 1, 2, 3].map((node) => act('kill', 100, node)), act('restart', 400)],
     /^n3 knows only its seed nodes n0, n1, and n2, which are all down/,
   ],
-  [[act('kill', 0)], /^n3 is down, but no node knows it/],
+  [[act('kill', 0)], /^n3 is down, but no node has heard of it/],
 ])('the caption names the cause after %j', async (actions, caption) => {
   expect((await pageAt(openSampled({ nodes: 12, actions }), 450)).caption).toMatch(caption)
 })
