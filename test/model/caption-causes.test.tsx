@@ -433,6 +433,24 @@ test('a member that died during a pause is not among those that the resumed node
   expect(await captionAt(run, 200)).toMatch(/^On resuming, n0 briefly presumed 3 members dead/)
 })
 
+test('Redis is said to keep FAIL after a pause too, for as long as it does', async () => {
+  const run = open([{ at: 120, kind: 'freeze', node: 7, forTicks: 250 }], { ...under('redis'), nodes: 12 })
+  for (const tick of [400, 600])
+    expect(await captionAt(run, tick)).toBe(
+      'n7 is back, but 11 of 11 nodes still mark it FAIL. Redis keeps that mark for at least twice the timeout.',
+    )
+})
+
+test.each([
+  [[{ at: 40, kind: 'partition', members: '0-2', forTicks: 85 }], 126, true],
+  [[{ at: 40, kind: 'partition', members: '0-2', forTicks: 5 }, ...kills(100, 3)], 190, false],
+])('after %j, Why at tick %i names the healed partition: %s', async (actions, tick, isNamed) => {
+  const run = open(actions)
+  await drawAt(run, tick)
+  const { text } = readWhy(run, readMemberLists(run, en), 1, 3, en).sentences.at(-1)
+  expect([text.includes('presumed n3 dead'), text.includes('A partition')]).toEqual([true, isNamed])
+})
+
 test('in an even split, Redis’s sides only suspect each other, and the caption says why', async () => {
   const run = open([{ at: 120, kind: 'partition', members: '0-5' }], { ...under('redis'), nodes: 12 })
   expect(await captionAt(run, 500)).toBe(

@@ -6,6 +6,7 @@ import type { Run } from '../../session/session.ts'
 import { isFailed, SUSPECT } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { outagesAt } from '../../sim/trace/queries/outages.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { createVerdictCheck } from '../verdicts.ts'
 
@@ -34,6 +35,16 @@ export function hasRefutedAll({ frame, protocol }: Run, member: number): boolean
     suspicions.length > 0 &&
     suspicions.every((stamp) => stamp < own)
   )
+}
+
+/** Whether a member of Redis Cluster has resumed too recently for all to have cleared its FAIL. */
+export function isHeldAfterPause({ trace, frame, protocol, schedule }: Run, member: number): boolean {
+  if (!presenterFor(protocol).countsReports) return false
+  const last = outagesAt(trace, frame.tick).findLast(({ node }) => node === member)
+  if (last?.kind !== 'pause' || last.endTick === null) return false
+  const sinceMs = clockAt(frame.tick, schedule.timeBase) - clockAt(last.endTick, schedule.timeBase)
+  // The mark is kept for two timeouts, and the pong that clears it may take another.
+  return sinceMs <= 3 * Number(schedule.scenario.params.nodeTimeoutMs)
 }
 
 /** Says how the latest fault that delays messages does so; null if none is in force. */

@@ -24,7 +24,13 @@ import { losesAllMessages } from '../simulated/sides.ts'
 import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
 import { stepCaption } from '../traced/step-caption.ts'
-import { describeDelay, hasRefutedAll, presumedDeadBesides, presumesAnyDead } from './accusations.ts'
+import {
+  describeDelay,
+  hasRefutedAll,
+  isHeldAfterPause,
+  presumedDeadBesides,
+  presumesAnyDead,
+} from './accusations.ts'
 import { readUnusedSkew } from './clocks.ts'
 import { expiredOnResume, type Facts, type Recordings } from './facts.ts'
 import { areDetectedAtOnce, undetectableIn } from './failures.ts'
@@ -297,6 +303,11 @@ const RULES = [
       hasRefutedAll(run, node) &&
       join(t, rest(), t.narration.unheardRefutation(suspicious))
     )
+  }),
+  rule('member-held', 'trace', ({ run, counts, isSplit }, t) => {
+    const { node, detected, suspicious } = counts
+    const isHeld = detected > suspicious && !isSplit() && isHeldAfterPause(run, node)
+    return isHeld && t.narration.backButHeld(node, detected - suspicious, countAware(counts))
   }),
   rule('member-accused', 'simulated', ({ counts, lateNews }, t) => {
     const { node, detected, suspicious } = counts

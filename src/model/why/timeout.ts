@@ -20,15 +20,22 @@ export function describeTimeout(source: Question, cause: TimedOut): string {
   return wasCutOff(source, cause) ? [t.why.cutOff(member), clause].join(t.steps.space) : clause
 }
 
-/** Whether a partition lay between the two at the end of the wait, or else just before the member stopped. */
-function wasCutOff({ run: { trace, frame, schedule }, member }: Question, { node, tick }: TimedOut): boolean {
+/** Whether a partition lay between the two at some time in the wait, while the member still ran. */
+function wasCutOff(
+  { run: { trace, frame, schedule }, member }: Question,
+  { node, tick, heardTick }: TimedOut,
+): boolean {
   const stop = outagesAt(trace, frame.tick).find(
     (outage) => outage.node === member && outage.tick <= tick && tick < (outage.endTick ?? Infinity),
   )
-  const lastTick = (stop?.tick ?? tick) - 1
-  if (lastTick < 0 || losesAllMessages(schedule, lastTick + 1)) return false
-  const sides = cutSides(schedule, lastTick, new Uint8Array(frame.nodes).fill(1))
-  return sides[node] !== sides[member]
+  const endTick = stop?.tick ?? tick
+  const everyone = new Uint8Array(frame.nodes).fill(1)
+  return schedule.activeFaults.some(({ fault, from, until }) => {
+    const lastTick = Math.min(until, endTick) - 1
+    if (fault.category !== 'omission' || lastTick < from || until <= heardTick) return false
+    const sides = cutSides(schedule, lastTick, everyone)
+    return sides[node] !== sides[member] && !losesAllMessages(schedule, lastTick)
+  })
 }
 
 function describeWait(source: Question, cause: TimedOut): string {
