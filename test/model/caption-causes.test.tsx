@@ -321,13 +321,21 @@ describe('false positives about other members', () => {
       if (caption.includes('the cluster is split')) continue
       const all = wronglyDead(run)
       const who = all.length > 2 ? `${all.length} running nodes` : all.map((one) => `n${one}`).join(' and ')
+      const aboutFocus =
+        all.length > 3 ? `n0 and ${all.length - 1} other nodes are wrongly presumed` : 'n0 is running, .*'
       if (all.length === 0) expect(caption).not.toContain('wrongly')
-      else if (all.includes(0) && all.length <= 3)
-        expect(caption).toMatch(new RegExp(`^n0 is running, .* dead${cause}\\.$`))
-      else expect(caption).toMatch(new RegExp(`^${who} (is|are) wrongly presumed dead${cause}\\.$`))
+      else if (all.includes(0)) expect(caption).toMatch(new RegExp(`^${aboutFocus} dead${cause}\\.$`))
+      else expect(caption).toMatch(new RegExp(`^n0 .*\\. ${who} (is|are) wrongly presumed dead\\.$`))
       seen.add(all.length)
     }
     expect(seen.size).toBeGreaterThan(2)
+  })
+
+  test('have their cause in place of a focus member that nobody chose', async () => {
+    const run = open([], { params: { ...params, tFailMs: 500 } })
+    expect(await storyOf(run, 70, 300)).toMatch(
+      new RegExp(`^n[1-4].* wrongly presumed dead${TOO_SHORT}\\.$`, 'm'),
+    )
   })
 
   test('are put down to the dead nodes after most of the cluster is killed', async () => {

@@ -187,6 +187,8 @@ export const enNarration = ({ exactSeconds, list, number, percent, plural, secon
         const who = named(members, isAlso ? 'other nodes' : 'running nodes')
         return `${who} ${are(members.length)} wrongly presumed dead${isAlso ? ' too' : ''}${because(cause)}`
       },
+      accusedWithOthers: (node: number, others: number, cause: LateNews): string =>
+        `${nodeName(node)} and ${count(others, 'other node', 'other nodes')} are wrongly presumed dead${because(cause)}`,
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
       left: (node: number, believers: number, others: number): string =>
         others === 0

@@ -128,6 +128,8 @@ export const zhNarration = ({
         members.length > 2
           ? `${isAlso ? '另有' : '有'} ${number(members.length)} 个运行中的节点被错误地判定为失效${because(cause)}`
           : `${list(members.map(nodeName))} ${isAlso ? '也' : ''}被错误地判定为失效${because(cause)}`,
+      accusedWithOthers: (node, others, cause) =>
+        `${nodeName(node)} 和另外 ${number(others)} 个节点被错误地判定为失效${because(cause)}`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         others === 0
