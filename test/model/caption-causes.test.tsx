@@ -325,17 +325,10 @@ describe('false positives about other members', () => {
         all.length > 3 ? `n0 and ${all.length - 1} other nodes are wrongly presumed` : 'n0 is running, .*'
       if (all.length === 0) expect(caption).not.toContain('wrongly')
       else if (all.includes(0)) expect(caption).toMatch(new RegExp(`^${aboutFocus} dead${cause}\\.$`))
-      else expect(caption).toMatch(new RegExp(`^n0 .*\\. ${who} (is|are) wrongly presumed dead\\.$`))
+      else expect(caption).toMatch(new RegExp(`^n0 .*\\. ${who} (is|are) wrongly presumed dead${cause}\\.$`))
       seen.add(all.length)
     }
     expect(seen.size).toBeGreaterThan(2)
-  })
-
-  test('have their cause in place of a focus member that nobody chose', async () => {
-    const run = open([], { params: { ...params, tFailMs: 500 } })
-    expect(await storyOf(run, 70, 300)).toMatch(
-      new RegExp(`^n[1-4].* wrongly presumed dead${TOO_SHORT}\\.$`, 'm'),
-    )
   })
 
   test('are put down to the dead nodes after most of the cluster is killed', async () => {

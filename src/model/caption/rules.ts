@@ -9,9 +9,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { showsOpening } from '../../session/opening.ts'
-import type { Run } from '../../session/session.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
-import type { Topic } from '../../session/topic/topic.ts'
 import { explicitMember } from '../../session/topic/topic-reducer.ts'
 import { LIVE } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -158,8 +156,8 @@ const RULES = [
     const cause = t.narration.wrongClock(node, aheadMs, effect)
     if (!isRunning(run.frame, counts.node))
       return join(t, rest(), effect === 'fast' ? cause : t.narration.observerClock(node, aheadMs))
-    if (node !== counts.node && isFocusChosen(run, topic))
-      return counts.detected > 0 && join(t, rest(), cause)
+    const isFocusChosen = topic.kind !== 'run' || explicitMember(run.viewState.get()) !== null
+    if (node !== counts.node && isFocusChosen) return counts.detected > 0 && join(t, rest(), cause)
     if (accusations) return join(t, cause, t.narration.accusations(accusations))
     return node === counts.node && join(t, cause, rest())
   }),
@@ -288,19 +286,16 @@ const RULES = [
     return delay && accused.length > 0 && join(t, delay, t.narration.othersAccused(accused, false))
   }),
   // The picture keeps to one member. An accusation of it is the whole story, unless many more are accused.
-  rule('others-accused', 'trace', ({ run, counts, topic, lateNews }, t, rest) => {
+  rule('others-accused', 'trace', ({ run, counts, lateNews }, t, rest) => {
     const accused = presumedDeadBesides(run, counts.node)
     const isAlso = counts.detected > counts.suspicious
     if (accused.length <= (isAlso ? FEW_OTHERS : 0)) return null
-    const cause = lateNews(isAlso ? counts.node : (accused[0] as number))
+    const found = lateNews(isAlso ? counts.node : (accused[0] as number))
     // A pause or a restart explains only one of several verdicts.
-    const isShared =
-      cause !== null && ((accused.length === 1 && !isAlso) || !['pause', 'old-counter'].includes(cause.kind))
-    if (isShared && isAlso) return t.narration.accusedWithOthers(counts.node, accused.length, cause)
-    // There is no room for both the cause and the focus member's state.
-    if (isShared && (topic.kind === 'network' || !isFocusChosen(run, topic)))
-      return t.narration.othersAccused(accused, false, cause)
-    return join(t, rest(), t.narration.othersAccused(accused, isAlso))
+    const isAboutOne = found?.kind === 'pause' || found?.kind === 'old-counter'
+    const cause = isAboutOne && (isAlso || accused.length > 1) ? null : found
+    if (cause && isAlso) return t.narration.accusedWithOthers(counts.node, accused.length, cause)
+    return join(t, rest(), t.narration.othersAccused(accused, isAlso, cause))
   }),
   rule('member-refuted', 'trace', ({ run, counts: { node, detected, suspicious } }, t, rest) => {
     return (
@@ -376,10 +371,6 @@ function rule<Kind extends keyof Recordings>(name: string, needs: Kind, say: Say
     return own === undefined ? null : say(own, t, rest)
   }
   return { name, apply }
-}
-
-function isFocusChosen({ viewState }: Run, topic: Topic): boolean {
-  return topic.kind !== 'run' || explicitMember(viewState.get()) !== null
 }
 
 function join({ steps }: Messages, ...sentences: readonly string[]): string {
