@@ -25,13 +25,11 @@ export function connect(
   onEvent: (name: string, data: Readonly<Record<string, unknown>>) => void,
 ): Connection {
   const pending = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
-  const handshake = new AbortController()
+  const ready = Promise.withResolvers<void>()
   let port: MessagePort | undefined
   let closed: Error | undefined
   let nextId = 0
 
-  const expectReply = (id: number): Promise<unknown> =>
-    new Promise((resolve, reject) => pending.set(id, { resolve, reject }))
   const onReply = ({ data: { id = -1, answer, error, event, ...data } }: MessageEvent<Reply>): void => {
     if (event !== undefined) onEvent(event, data)
     else if (error === undefined) pending.get(id)?.resolve(answer)
@@ -39,34 +37,29 @@ export function connect(
     pending.delete(id)
   }
 
-  // A busy page answers several PINGs at once, each with a new port, and the page of an older release keeps
-  // only the last few open. So the newest port replaces the others, and the connection is ready once a
-  // harmless call has made the round trip.
-  const probe = nextId++
-  const ready = expectReply(probe).finally(() => {
-    clearInterval(ping)
-    clearTimeout(timeout)
-    handshake.abort()
-  })
-  // Nobody may be waiting, and each call reports the failure itself.
-  ready.catch(() => undefined)
   const ping = setInterval(() => frame.contentWindow?.postMessage('PING', '*'), PING_INTERVAL_MS)
   const timeout = setTimeout(
     () => close(`No Gossip Playground answered at ${frame.src.split(/[?#]/)[0]}. Check the "src" attribute.`),
     CONNECT_TIMEOUT_MS,
   )
-  const onPong = ({ source, data, ports: [newest] }: MessageEvent): void => {
-    if (source !== frame.contentWindow || data !== 'PONG' || !newest) return
+  const endHandshake = (): void => {
     clearInterval(ping)
-    port?.close()
-    port = newest
-    port.onmessage = onReply
-    port.postMessage({ id: probe, command: 'state' })
+    clearTimeout(timeout)
+    removeEventListener('message', onPong)
   }
-  addEventListener('message', onPong, { signal: handshake.signal })
+  const onPong = ({ source, data, ports }: MessageEvent): void => {
+    if (source !== frame.contentWindow || data !== 'PONG' || !ports[0]) return
+    endHandshake()
+    port = ports[0]
+    port.onmessage = onReply
+    ready.resolve()
+  }
+  addEventListener('message', onPong)
 
   function close(reason: string): void {
     closed ??= new Error(reason)
+    endHandshake()
+    ready.resolve()
     port?.close()
     for (const { reject } of pending.values()) reject(closed)
     pending.clear()
@@ -75,11 +68,11 @@ export function connect(
   return {
     close,
     async call(command, args) {
-      await ready
+      await ready.promise
       if (closed) throw closed
       const id = nextId++
       port?.postMessage({ id, command, args })
-      return expectReply(id)
+      return new Promise((resolve, reject) => pending.set(id, { resolve, reject }))
     },
   }
 }

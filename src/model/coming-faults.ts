@@ -40,7 +40,7 @@ function isListable({ store, viewState }: Run): (one: ActiveFault) => boolean {
   if (!visitOf(state, 'lesson') && !isEmbedded(viewState.get())) return () => true
   const opensRun = ({ change, isRerun }: UndoStep): boolean => change === null && !isRerun
   const steps = state.history.slice(state.history.findLastIndex(opensRun) + 1)
-  const own = new Set(steps.flatMap(({ change }) => change?.ownActions ?? []).map(recordKey))
+  const own = new Set(steps.flatMap(({ change }) => change?.added ?? []).map(recordKey))
   return ({ action }) => own.has(recordKey(action))
 }
 

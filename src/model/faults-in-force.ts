@@ -63,7 +63,7 @@ async function endNow(run: Run, commands: FaultCommands, action: Action): Promis
   const done = await commands.revise(together.map((old) => ({ old, next: old === action ? ended : old })))
   if (!done.ok) return
   const target = actionTarget(run, ended, run.player.store.get().cursorTick)
-  run.viewState.dispatch({ type: 'act', target, by: 'person' })
+  run.viewState.dispatch({ type: 'act', target })
 }
 
 /** Faults of the network, of a clock or of a node's speed. */

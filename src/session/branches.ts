@@ -104,8 +104,8 @@ interface Raced {
 export interface ScheduleChange {
   readonly kind: ChangeKind
   readonly action: Action
-  /** All the actions that it put in the schedule, unless a program made the change. */
-  readonly ownActions?: readonly Action[]
+  /** All the actions that it put in the schedule. */
+  readonly added?: readonly Action[]
 }
 
 /** Older steps are dropped; their branches stay. */

@@ -1,6 +1,6 @@
 import { violations } from './axe.ts'
 import { setSpeed, showView, startComparing } from './controls.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, loadTwelveNodes, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const cells = (page: Page, label: string) => page.getByRole('row', { name: label }).getByRole('cell')
@@ -123,6 +123,7 @@ for (const [mode, viewport] of [
   test(`a question starts a race, whose panel is in view and holds still ${mode}`, async ({ page }) => {
     await page.setViewportSize(viewport)
     await openPage(page, '/')
+    await loadTwelveNodes(page)
     const digest = await call(page, 'digest')
     await startComparing(page)
     await button(page, /Timestamps vs SWIM/).click()

@@ -51,7 +51,10 @@ test('a host page can also control a sandboxed frame that only allows scripts', 
   await expect(page.locator('output')).toHaveText(GIVEN_UP)
 })
 
-test('a host page’s act and undo keep the update that the link follows', async ({ page, baseURL }) => {
+test('a host page’s act stops following the link’s update, and its undo resumes it', async ({
+  page,
+  baseURL,
+}) => {
   const followed = { member: 2, stamp: 750 }
   const run = Buffer.from(JSON.stringify({ scenario: { nodes: 8 }, tick: 50, rules: 7, followed }))
   await host(page, `src="${baseURL}?embed=1#run=${run.toString('base64url')}" width="900" height="500"`, '')
@@ -77,10 +80,10 @@ test('a host page’s act and undo keep the update that the link follows', async
     )
   const linked = async () => JSON.parse(Buffer.from((await send('link')).split('#run=')[1], 'base64url'))
   await send('act', { kind: 'loss', percent: 30 })
-  expect(await linked()).toMatchObject({ followed, scenario: { actions: [{ kind: 'loss' }] } })
-  await send('follow', 4)
+  expect(await linked()).toMatchObject({ scenario: { actions: [{ kind: 'loss' }] } })
+  expect(await linked()).not.toHaveProperty('followed')
   await send('undo')
-  expect(await linked()).toMatchObject({ followed: { member: 4 } })
+  expect(await linked()).toMatchObject({ followed })
 })
 
 test('after a backlog of PINGs every port answers, and the first and the last receive events', async ({

@@ -104,6 +104,12 @@ export function call<Name extends keyof Playground>(
   ) as ReturnType<Playground[Name]>
 }
 
+/** Replaces the run with twelve nodes at tick 0, which have the opening run's settings. */
+export async function loadTwelveNodes(page: Page): Promise<void> {
+  const params = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+  await call(page, 'load', { nodes: 12, params })
+}
+
 /** Returns the other nodes' beliefs about a node. There must be at least one. */
 export async function beliefsOf(page: Page, subject: number): Promise<readonly string[]> {
   const { beliefs } = await call(page, 'frame')

@@ -1,4 +1,4 @@
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, loadTwelveNodes, openPage, test } from './fixture.ts'
 
 for (const [mode, address, viewport] of [
   ['on a phone', '/', { width: 390, height: 664 }],
@@ -10,6 +10,7 @@ for (const [mode, address, viewport] of [
     await page.setViewportSize(viewport)
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await openPage(page, address)
+    await loadTwelveNodes(page)
     if (mode === 'presented') await page.keyboard.press('p')
     if (mode === 'compared') await call(page, 'twin', { nodes: 12, params: { fanout: 2 } })
     await call(page, 'step', 14)

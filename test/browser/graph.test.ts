@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { combinations } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { openShare } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, loadTwelveNodes, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
 const LAPTOP = { width: 1440, height: 900 }
@@ -120,6 +120,7 @@ test('the opening screen has one prompt, Compare and at most 27 other controls, 
   const entries = page.locator('.stage-foot .legend li:visible')
   await expect(entries).toContainText([/link/, /bar/])
   await expect(button(page, 'Split')).toBeVisible()
+  await loadTwelveNodes(page)
   await call(page, 'step', 8)
   for (const name of ['More symbols', 'Zoom in (I)']) await expect(button(page, name).first()).toBeVisible()
   await expect(button(page, /^converged at/)).toBeHidden()
@@ -190,6 +191,7 @@ test('Next step follows a killed node to its timeout, until the keyboard lets ev
 
 test('after a kill, every node and the panel show what the survivors hold', async ({ page }) => {
   await openPage(page, '/')
+  await loadTwelveNodes(page)
   await call(page, 'step', 8)
   await page.locator('.graph-node').nth(3).click()
   await button(page, 'Kill n3').click()
@@ -235,6 +237,7 @@ test('a SWIM ack shows the updates that it piggybacks', async ({ page }) => {
 
 test('zooming brings the tables back by wheel, keys and button', async ({ page }) => {
   await openPage(page, '/')
+  await loadTwelveNodes(page)
   await call(page, 'step', 8)
   const graph = page.locator('.graph')
   await page.locator('.graph-node').nth(5).hover()
@@ -255,6 +258,7 @@ test('zooming brings the tables back by wheel, keys and button', async ({ page }
 
 test('the view follows the keyboard when the focus moves twice within a frame', async ({ page }) => {
   await openPage(page, '/')
+  await loadTwelveNodes(page)
   await call(page, 'step', 8)
   for (const key of 'iii') await page.keyboard.press(key)
   await waitForLayout(page)
@@ -287,6 +291,7 @@ test('a killed node drifts out as it is detected, and a link opens with the same
   page,
 }) => {
   await openPage(page, '/')
+  await loadTwelveNodes(page)
   await call(page, 'step', 8)
   await waitForLayout(page)
   const before = await centresOf(page)
@@ -444,6 +449,7 @@ test.describe('on a phone', () => {
       await page.locator('.guide').boundingBox(),
     ]
     expect(handle.y + handle.height).toBeLessThanOrEqual(guide.y + 1)
+    await loadTwelveNodes(page)
     await call(page, 'step', 8)
     await page.locator('.graph-node').nth(4).tap()
     await expect(page.getByRole('table', { name: /^what n\d+ believes/ }).locator('tbody tr')).toHaveCount(12)

@@ -1,6 +1,6 @@
 /** What the session adds above 256 nodes: settings, limits, memory, lost workers and old links. */
 import { expectAsInOneThread, LARGE_SCENARIOS, recordResponses } from '../support/worker-agreement.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, loadTwelveNodes, openPage, type Page, test } from './fixture.ts'
 
 test.describe.configure({ timeout: 240_000 })
 const SLOW = { timeout: 60_000 }
@@ -190,6 +190,7 @@ test('a shard that fails to allocate memory is reported with its nodes, and earl
 
 test('ten thousand nodes joining at once are stopped before their lists crash the tab', async ({ page }) => {
   await openPage(page, '/?workers=1')
+  await loadTwelveNodes(page)
   await call(page, 'step', 2)
   await call(page, 'load', { protocol: 'swim', nodes: 10_000, params: { dialect: 'memberlist' } })
   await expect(call(page, 'step', 3)).rejects.toThrow('may be out of memory')

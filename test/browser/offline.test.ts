@@ -8,7 +8,7 @@ import sirv from 'sirv'
 import { serve } from '../../scripts/testing/serve-page.mjs'
 import { openExperimentForm, showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
-import { call, expect, openPage, type Page, test, unwatched } from './fixture.ts'
+import { call, expect, loadTwelveNodes, openPage, type Page, test, unwatched } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -24,6 +24,7 @@ test('after one visit the whole page works without its server', async ({ page })
   const server = await serve({ port: 0 })
   const [url = ''] = server.urls
   await openPage(page, url)
+  await loadTwelveNodes(page)
   await call(page, 'step', 9)
   const link = await call(page, 'link')
   const digest = await call(page, 'digest')
@@ -106,7 +107,7 @@ test('a new version is offered but not forced, and the run continues in it', asy
   expect(await call(page, 'digest')).toBe(digest)
   await offer.click()
   await expect(page.locator('html')).toHaveAttribute('data-version', 'next')
-  await expect(page.locator('.position b')).toHaveText('round 5')
+  await expect(page.locator('.position b')).toHaveText('round 9')
   expect(await call(page, 'digest')).toBe(digest)
   await expect(offer).toHaveCount(0)
   await server.close()
@@ -130,7 +131,7 @@ test('a visit that already runs the new version is not offered it', async ({ pag
     await told
   })
   await call(page, 'step', 1)
-  await expect(page.locator('.position b')).toHaveText('round 1')
+  await expect(page.locator('.position b')).toHaveText('round 5')
   await expect(page.getByRole('button', { name: 'Load new version' })).toHaveCount(0)
   await server.close()
   await rm(folder, { recursive: true })

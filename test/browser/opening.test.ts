@@ -3,7 +3,7 @@ import { TWELVE_NODE_DIGEST } from '../support/opening.ts'
 import { atNight } from '../support/sample.ts'
 import { setSpeed } from './controls.ts'
 import { findDrawn } from './find-drawn.ts'
-import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
+import { beliefsOf, call, expect, loadTwelveNodes, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
 /** Returns the centre of the highlighted element, or null while there is nothing to click. */
@@ -97,6 +97,7 @@ for (const viewport of [
 
 test('a timeline mark and an event lead to their step', async ({ page }) => {
   await openPage(page, '/')
+  await loadTwelveNodes(page)
   await call(page, 'step', 8)
   await call(page, 'act', { kind: 'kill', node: 4 })
   const caption = page.locator('.stage-caption')
@@ -117,58 +118,24 @@ test('Rewind shows how the nodes join', async ({ page }) => {
   expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('unknown'))
 })
 
-test.describe('a program gets the twelve-node run', () => {
-  const digestAfterTenRounds = async (page: Page): Promise<string> => {
-    await call(page, 'step', 10)
-    return call(page, 'digest')
-  }
+test('an embedded page without a run has twelve nodes', async ({ page }) => {
+  await openPage(page, '/?embed=1')
+  await expect(page.locator('.graph-node')).toHaveCount(12)
+  await call(page, 'step', 10)
+  expect(await call(page, 'digest')).toBe(TWELVE_NODE_DIGEST)
+})
 
-  test('in an embedded page, before any call', async ({ page }) => {
-    await openPage(page, '/?embed=1')
-    await expect(page.locator('.graph-node')).toHaveCount(12)
-    await page.getByRole('tab', { name: 'Matrix' }).click()
-    expect(await digestAfterTenRounds(page)).toBe(TWELVE_NODE_DIGEST)
-  })
-
-  test('if it calls before anyone has touched the page, even after a reload', async ({ page }) => {
-    await openPage(page, '/')
-    await page.waitForLoadState('networkidle')
-    await page.reload()
-    await expect(page.locator('.graph-node')).toHaveCount(5)
-    const digest = await page.evaluate(async () => {
-      // Neither call may reach the five nodes.
-      await Promise.all([window.playground.step(10), window.playground.select(11)])
-      return window.playground.digest()
-    })
-    expect(digest).toBe(TWELVE_NODE_DIGEST)
-    await expect(page.locator('.toast, .branches-button')).toHaveCount(0)
-  })
-
-  test('after clicks and keys that leave the five nodes as they are', async ({ page }) => {
-    await openPage(page, '/')
-    await page.getByRole('tab', { name: 'Matrix' }).click()
-    await page.keyboard.press('F12')
-    expect(await call(page, 'act', { kind: 'kill', node: 9 })).toMatchObject({ at: 0, node: 9 })
-    await call(page, 'undo')
-    await call(page, 'undo')
-    expect((await call(page, 'state')).nodes, 'the five are gone').toHaveLength(12)
-  })
-
-  for (const [done, key] of [
-    ['stepped back', 'ArrowLeft'],
-    ['played', 'Space'],
-    ['changed', 'Delete'],
-  ] as const)
-    test(`but does not take a run that a person has ${done}`, async ({ page }) => {
-      await openPage(page, '/')
-      await page.locator('[data-node="1"]').click()
-      await page.locator('[data-node="1"]').blur()
-      const position = page.locator('.position')
-      await expect(position).toContainText('1.00')
-      await page.keyboard.press(key)
-      await expect(position).not.toContainText('1.00')
-      expect((await call(page, 'state')).nodes).toHaveLength(5)
-    })
+test('a program reads the five nodes on the screen, and a reload still opens with the guide', async ({
+  page,
+}) => {
+  await openPage(page, '/')
+  await expect(page.locator('.position b')).toHaveText('round 4')
+  expect(await call(page, 'state')).toMatchObject({ round: 4, nodes: { length: 5 } })
+  await page.waitForLoadState('networkidle')
+  await page.reload()
+  await expect(page.locator('.guide')).toContainText('Press Next step')
+  await call(page, 'step', 2)
+  expect(await call(page, 'state')).toMatchObject({ round: 6, nodes: { length: 5 } })
 })
 
 test('Break something opens on Kill while no node is selected', async ({ page }) => {
@@ -252,6 +219,7 @@ for (const viewport of [
 
     test("a selected node's actions are within reach", async ({ page }) => {
       await openPage(page, '/')
+      await loadTwelveNodes(page)
       await call(page, 'step', 12)
       await call(page, 'select', 2)
       const kill = page.locator('aside').getByRole('button', { name: 'Kill n2' })

@@ -121,5 +121,5 @@ test('a page opened in the background draws no frames, but its cluster still run
   await page.goto('/')
   await page.locator('.position b').waitFor()
   await page.evaluate(() => window.playground.step(2))
-  expect(await page.evaluate(async () => (await window.playground.state()).round)).toBe(2)
+  expect(await page.evaluate(async () => (await window.playground.state()).round)).toBe(6)
 })

@@ -1,5 +1,5 @@
 /** After a fault, the controls are still where they were, and cover nothing. */
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, loadTwelveNodes, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const node = (page: Page, id: number) => page.locator(`.graph-node[data-node="${id}"]`)
@@ -82,6 +82,7 @@ for (const { name, width, height, query, presents } of [
   test(`the switch of Next step cuts nothing off ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await openPage(page, `/?${query}`)
+    await loadTwelveNodes(page)
     await call(page, 'step', 12)
     if (presents) await page.keyboard.press('p')
     await kill(page, 0)

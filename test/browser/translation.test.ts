@@ -1,5 +1,5 @@
 /** The page under a browser's translation, which replaces its text nodes. */
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, loadTwelveNodes, openPage, type Page, test } from './fixture.ts'
 
 /** Does to every text what Chrome does, with capitals for a translation. */
 function translate(page: Page): Promise<void> {
@@ -20,6 +20,7 @@ function translate(page: Page): Promise<void> {
 async function textsAfterKill(page: Page, between: (page: Page) => Promise<void>): Promise<string[]> {
   await openPage(page, '/')
   await expect(page.locator('.member-list')).toBeVisible()
+  await loadTwelveNodes(page)
   for (const [step, prompt] of [
     [() => call(page, 'step', 8), /select n4/i],
     [() => call(page, 'select', 4), /kill n4/i],

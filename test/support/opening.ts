@@ -1,2 +1,2 @@
-/** The digest of the twelve-node opening run after ten rounds, as release 1b11b27e computes it. */
+/** The digest of an embedded page's own run, of twelve nodes, after ten rounds. */
 export const TWELVE_NODE_DIGEST = '2e17ea610a74e842'

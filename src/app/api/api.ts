@@ -101,7 +101,8 @@ export function createApi({ run: handle, language, opening }: Page): Playground 
     async load(input) {
       const read = run.reportError(reader.readScenarioFile(input, run.loadRegistry))
       if (!read.ok) return unwrap(read)
-      const loaded = await requireCluster(run.inWorkers(run.load(read.value.scenario)))
+      const loading = run.load(read.value.scenario, { instead: opening.isUnclaimed() })
+      const loaded = await requireCluster(run.inWorkers(loading))
       const [error] = read.value.warnings
       if (loaded.ok && error) run.reportError({ ok: false, error })
       return unwrap(loaded)
@@ -124,15 +125,15 @@ export function createApi({ run: handle, language, opening }: Page): Playground 
     },
     seek: (tick) =>
       withValid(readInteger('tick', tick, 0, FURTHEST_TICK), (to) => requireArrival(run.player.seek(to), to)),
-    act: (action) => withAction(action, (clean) => run.act(clean, 'program')),
+    act: (action) => withAction(action, (clean) => run.act(clean)),
     // A getter, because the index counts the actions at the time of the call, which may then wait for its turn.
     get edit(): Playground['edit'] {
       const { actions } = run.store.get().scenario
       return (index, action) =>
-        withAction(action, (next) => run.revise([{ old: actions[index] ?? NO_ACTION, next }], 'program'))
+        withAction(action, (next) => run.revise([{ old: actions[index] ?? NO_ACTION, next }]))
     },
-    undo: async () => run.inWorkers(run.undo('program')),
-    redo: async () => run.inWorkers(run.redo('program')),
+    undo: async () => run.inWorkers(run.undo()),
+    redo: async () => run.inWorkers(run.redo()),
     follow: (member, stamp) =>
       withValid(readFollowedStamp(run, member, stamp), (update) =>
         run.viewState.dispatch({ type: 'follow', update }),
@@ -160,7 +161,7 @@ export function createApi({ run: handle, language, opening }: Page): Playground 
   ): Promise<unknown> => {
     if (READING.includes(name)) readerLoad ??= loadReader()
     // Every later call waits for the same promises, so the calls keep their order.
-    const pending = [opening.claimForProgram(), readerLoad]
+    const pending = [run.memoryGuard.claimLink(), readerLoad]
     for (const promise of pending) if (promise) await promise
     const method = run.replay ? forIncident(run.replay)[name] : forRun
     if (!method) return unwrap(err('incident-open'))

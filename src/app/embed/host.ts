@@ -69,8 +69,7 @@ export function listenToHost(page: Page, api: Playground): void {
       source !== null && source !== window && (source === parent || (source === opener && isOwnOrigin))
     if (!isHost || data !== 'PING') return
     // A host may only listen, and never make a call.
-    const claimed = page.opening.claimForProgram()
-    // A report is no call by the host, so it must not claim the run again.
+    const claimed = run.memoryGuard.claimLink()
     const state = async () => {
       await claimed
       return playgroundStateOf(run)

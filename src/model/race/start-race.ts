@@ -66,7 +66,7 @@ export async function startRace(
     const { viewState } = run
     viewState.dispatch({ type: 'select', node: null })
     if (crashed !== undefined)
-      viewState.dispatch({ type: 'act', target: { kind: 'member', member: crashed }, by: 'person' })
+      viewState.dispatch({ type: 'act', target: { kind: 'member', member: crashed } })
     if (toFollow !== undefined)
       viewState.dispatch({ type: 'follow', update: nextUpdateOf(run, run.frameAtCursor(), toFollow) })
     manager.showComparison()

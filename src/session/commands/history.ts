@@ -2,16 +2,15 @@
 
 import { type Branch, checkBranchLimit, popUndoStep, pushUndoStep, type UndoStep } from '../branches.ts'
 import { comparisonOf, readComparison } from '../comparison/comparison.ts'
-import type { Actor } from '../topic/topic-reducer.ts'
 import { openScenario, toBranch } from './branch-commands.ts'
 import type { Change, CommandContext } from './reconciler.ts'
 import { toSchedule } from './schedule-commands.ts'
 
 export interface History {
   /** Undoes the last action, setting, comparison or branch switch. */
-  undo(by?: Actor): Promise<void>
+  undo(): Promise<void>
   /** Reverses the last undo, unless the run was changed since. */
-  redo(by?: Actor): Promise<void>
+  redo(): Promise<void>
   /** Returns to the start and keeps the scheduled actions. Restarts the engine if it has failed. */
   reset(): Promise<void>
 }
@@ -41,11 +40,7 @@ export function createRunHistory(parts: CommandContext): History {
   }
 
   /** Returns to the last step of one stack, and records the way back on the other. */
-  const travel = async (
-    from: 'history' | 'undone',
-    to: 'history' | 'undone',
-    by: Actor = 'person',
-  ): Promise<void> => {
+  const travel = async (from: 'history' | 'undone', to: 'history' | 'undone'): Promise<void> => {
     const before = store.get()
     const step = before[from].at(-1)
     const change = step && toStep(step, from === 'history')
@@ -64,16 +59,15 @@ export function createRunHistory(parts: CommandContext): History {
     const isOtherRun = step.cleared !== undefined || step.scenario.protocol !== back.scenario.protocol
     // A setting or a mere comparison did not change the topic, so neither does undoing it.
     if (isOtherRun || step.raced || (step.change && !step.gesture)) {
-      // An update belongs to its run, so it returns with that run, also for a program.
-      viewState.dispatch({ type: 'undo', saved: step.topic, by: isOtherRun ? 'person' : by })
+      viewState.dispatch({ type: 'undo', saved: step.topic })
       cursor.store.set({ returnPlace: step.returnPlace })
     }
     await caughtUp
   }
 
   return {
-    undo: (by) => travel('history', 'undone', by),
-    redo: (by) => travel('undone', 'history', by),
+    undo: () => travel('history', 'undone'),
+    redo: () => travel('undone', 'history'),
     async reset() {
       cursor.store.set({ playing: false, returnPlace: null })
       if (store.get().status === 'failed') await openScenario(parts, wanted.scenario)

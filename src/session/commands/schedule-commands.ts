@@ -7,7 +7,6 @@ import { checkBranchLimit, rootBranch, type ScheduleChange } from '../branches.t
 import { afterRevision, readComparison } from '../comparison/comparison.ts'
 import { firstDifference } from '../recording/divergence.ts'
 import type { GestureKey } from '../rerun/commands.ts'
-import type { Actor } from '../topic/topic-reducer.ts'
 import { actionTarget } from './action-target.ts'
 import { type ActionEdit, type Edited, repeatedAction, withEdits } from './edit-actions.ts'
 import type { Change, CommandContext } from './reconciler.ts'
@@ -17,7 +16,7 @@ type EditsOf = (scenario: Scenario, nowTick: number) => readonly ActionEdit[]
 
 export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */
-  act(raw: unknown, by?: Actor): Promise<Result<Action>>
+  act(raw: unknown): Promise<Result<Action>>
   /**
    * Injects a fault now, unless it merely repeats the last one. A paused run advances as little as it can, so that
    * the effect is visible. Further faults happen at the same instant, until the run moves on.
@@ -29,7 +28,7 @@ export interface ScheduleCommands {
    */
   edit(index: number, raw: unknown | null): Promise<Result<Scenario>>
   /** Applies several edits as one step. */
-  revise(edits: readonly ActionEdit[], by?: Actor): Promise<Result<Scenario>>
+  revise(edits: readonly ActionEdit[]): Promise<Result<Scenario>>
   /**
    * Like `revise`, for edits that depend on the scenario and the tick after all earlier commands. Consecutive calls
    * with the same `gesture` are one undo step, as long as the cursor has not moved.
@@ -49,7 +48,6 @@ interface EditOptions {
   readonly isInjected?: boolean
   readonly isAlone?: boolean
   readonly gesture?: GestureKey | undefined
-  readonly by?: Actor | undefined
 }
 
 /** Stands in for an index that matches no action. */
@@ -63,9 +61,9 @@ export function createScheduleCommands(
   const { registry, store, viewState, cursor, commands, wanted, reportError } = parts
 
   /** A new action becomes the topic. One that is scheduled for later does not interrupt a followed update. */
-  const focusOn = (action: Action, isDue: boolean, by: Actor): void => {
+  const focusOn = (action: Action, isDue: boolean): void => {
     const target = actionTarget(parts, action)
-    if (isDue) viewState.dispatch({ type: 'act', target, by })
+    if (isDue) viewState.dispatch({ type: 'act', target })
     if (target.kind !== 'member' && target.kind !== 'network') return
     if (!isDue && target.kind === 'member') viewState.dispatch({ type: 'highlight', member: target.member })
     if (!viewState.get().followed) cursor.store.set({ followsFocus: true })
@@ -83,7 +81,7 @@ export function createScheduleCommands(
 
   const apply = (
     edits: readonly ActionEdit[],
-    { isInjected, isAlone = false, gesture, by = 'person' }: EditOptions,
+    { isInjected, isAlone = false, gesture }: EditOptions,
   ): Result<Edited> => {
     const { wantedScenario: before, branches, replay } = store.get()
     if (replay) return reportError(err('incident-open'))
@@ -114,11 +112,11 @@ export function createScheduleCommands(
         }),
         ...(shownTick !== null && { ...toInstant(shownTick), refine: () => positionAfter(shownTick) }),
       },
-      by === 'person' ? { ...change, ownActions: added } : change,
+      { ...change, added },
       gesture,
     )
     // A slider's gesture changes a setting, whose effect on the present topic is the point.
-    if (change.kind === 'act' && !gesture) focusOn(action, isDue, by)
+    if (change.kind === 'act' && !gesture) focusOn(action, isDue)
     return edited
   }
   /** An edit may name an action of the drawn scenario, of which a pending rerun has made a copy. */
@@ -147,14 +145,14 @@ export function createScheduleCommands(
   }
 
   return {
-    act: (raw, by) => add(raw, { by }),
+    act: (raw) => add(raw, {}),
     inject: (raw) => add(raw, { isInjected: true }),
     edit(index, raw) {
       // The index counts the actions that the caller can see.
       const old = store.get().scenario.actions[index] ?? NO_ACTION
       return revise(() => [{ old, next: raw }], {})
     },
-    revise: (edits, by) => revise(() => edits, { by }),
+    revise: (edits) => revise(() => edits, {}),
     reviseBy: (editsOf, gesture) => revise(editsOf, { gesture }),
     alone: {
       inject: (raw) => add(raw, { isInjected: true, isAlone: true }),

@@ -81,8 +81,7 @@ export function withComparisonCommands(first: Run, second: Run): Run {
       if (repeated) return ok(repeated)
     }
     const result = await act(raw, isAlone)
-    if (result.ok)
-      second.viewState.dispatch({ type: 'act', target: actionTarget(second, result.value), by: 'person' })
+    if (result.ok) second.viewState.dispatch({ type: 'act', target: actionTarget(second, result.value) })
     const { playing, cursorTick } = first.player.store.get()
     const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
     if (result.ok && !playing && cursorTick <= atTick) await first.showInstant(atTick)

@@ -96,7 +96,7 @@ export function createRaceCommands(parts: CommandContext, { undo }: History): Ra
     if (erasure) {
       cursor.store.set({ playing: false })
       void wanted.set(erasure)
-      viewState.dispatch({ type: 'undo', saved: step.topic, by: 'person' })
+      viewState.dispatch({ type: 'undo', saved: step.topic })
       cursor.store.set({ returnPlace: step.returnPlace })
       return wanted.caughtUp()
     }
@@ -111,7 +111,7 @@ export function createRaceCommands(parts: CommandContext, { undo }: History): Ra
     if (scenario !== wanted.scenario && reportError(checkBranchLimit(wanted.branches)).ok)
       void wanted.push({ ...toRerun(scenario), ...place, twin: null }, { isRerun: true })
     else void wanted.set(place)
-    if (isSameRun) viewState.dispatch({ type: 'undo', saved: step.topic, by: 'person' })
+    if (isSameRun) viewState.dispatch({ type: 'undo', saved: step.topic })
     await wanted.caughtUp()
   }
 

@@ -252,7 +252,7 @@ export function createPlayer(
       const member = explicitMember(state)
       // The move may have been cancelled, or have had no step to show.
       if (typeof target !== 'number' && target.node === member && !state.followed)
-        viewState.dispatch({ type: 'act', target: { kind: 'member', member }, by: 'person' })
+        viewState.dispatch({ type: 'act', target: { kind: 'member', member } })
     },
     async returnToPlace() {
       const { returnPlace } = store.get()

@@ -12,7 +12,10 @@ export interface MemoryGuard {
   beginMove(): void
   /** Makes a program's call, and counts the moves that it begins as the program's. */
   byProgram<T>(call: () => Promise<T>): Promise<T>
-  /** Counts opening the link as a program's move, unless another move has followed. Returns the rest of it, if it had stopped. */
+  /**
+   * Counts opening the link as a program's move, unless another move has followed. If it had stopped, every call returns
+   * the rest of it.
+   */
   claimLink(): Promise<void> | null
   /** Lifts the guard until the scenario changes. Returns the rest of the move that it had stopped, if any. */
   continueAnyway(): Promise<void> | null
@@ -24,6 +27,7 @@ export function createMemoryGuard(
 ): MemoryGuard {
   let mover: 'link' | 'person' | 'program' = 'link'
   let programCalls = 0
+  let restOfLink: Promise<void> | null = null
   let agreedScenario: RunState['wantedScenario'] | null = null
   store.watch(() => {
     if (store.get().wantedScenario !== agreedScenario) agreedScenario = null
@@ -54,10 +58,11 @@ export function createMemoryGuard(
       }
     },
     claimLink() {
-      if (mover !== 'link') return null
+      if (mover !== 'link') return restOfLink
       mover = 'program'
       const tick = withdrawQuestion()
-      return tick === null ? null : guard.byProgram(() => seek(tick))
+      if (tick !== null) restOfLink = guard.byProgram(() => seek(tick))
+      return restOfLink
     },
     continueAnyway() {
       agreedScenario = store.get().wantedScenario

@@ -25,9 +25,6 @@ export interface TopicState {
   readonly topic: TopicKind | null
 }
 
-/** Who gave a command. A program's commands leave the selection and the followed update alone. */
-export type Actor = 'person' | 'program'
-
 /** What an action concerns. */
 export type Target =
   | { readonly kind: 'member'; readonly member: number }
@@ -44,9 +41,9 @@ export type TopicEvent =
   /** The page turned to a member without selecting it, for example to show one of its events. */
   | { readonly type: 'highlight'; readonly member: number }
   /** An action took effect, or a person went back to its evidence. */
-  | { readonly type: 'act'; readonly target: Target; readonly by: Actor }
+  | { readonly type: 'act'; readonly target: Target }
   /** Undo or Redo returned to a step that was saved in this state. */
-  | { readonly type: 'undo'; readonly saved: TopicState; readonly by: Actor }
+  | { readonly type: 'undo'; readonly saved: TopicState }
   /** A stored state was opened, such as a link's or a lesson's. The fields that it omits stay as they are. */
   | { readonly type: 'load'; readonly saved: Partial<TopicState> }
 
@@ -66,11 +63,10 @@ export function reduceTopic(state: TopicState, event: TopicEvent): TopicState {
     case 'highlight':
       return highlight(state, event.member)
     case 'act':
-      return act(state, event.target, event.by)
+      return act(state, event.target)
     case 'undo': {
       const { selected, focus, followed, topic } = event.saved
-      const restored = { ...highlight(state, focus ?? selected), topic }
-      return event.by === 'program' ? restored : { ...restored, followed }
+      return { ...highlight(state, focus ?? selected), followed, topic }
     }
     case 'load':
       return topicStateOf({ ...state, ...event.saved })
@@ -100,23 +96,21 @@ function select(state: TopicState, node: number | null): TopicState {
   return highlight({ ...state, selected: node }, node ?? explicitMember(state))
 }
 
-function act(state: TopicState, target: Target, by: Actor): TopicState {
-  const followed = by === 'program' ? state.followed : null
+function act(state: TopicState, target: Target): TopicState {
   switch (target.kind) {
     case 'call':
       // A call steers what is being watched, so it becomes the topic only if there is none.
       return state.followed || state.topic ? state : { ...state, topic: 'member' }
     case 'message':
-      return { ...state, followed }
+      return { ...state, followed: null }
     case 'member':
-      return { ...highlight(state, target.member), followed, topic: 'member' }
+      return { ...highlight(state, target.member), followed: null, topic: 'member' }
     case 'network': {
       // The entries for a member that has stopped say nothing about the network.
       const { running } = target
       const member = running.find((node) => node === explicitMember(state)) ?? running[0] ?? null
-      const staysSelected = by === 'program' || running.some((node) => node === state.selected)
-      const selected = staysSelected ? state.selected : null
-      return highlight({ ...state, selected, followed, topic: 'network' }, member)
+      const selected = running.find((node) => node === state.selected) ?? null
+      return highlight({ ...state, selected, followed: null, topic: 'network' }, member)
     }
   }
 }

@@ -275,7 +275,6 @@ for (const { name, program, start, documents } of ENGINES) {
 
     test('can be stepped, played and given faults by keyboard', async () => {
       await openPage()
-      // The position is read from the page, because a call of the API would replace an unused opening run.
       const position = () => browser.run(() => document.querySelector('.position b')?.textContent)
       await soon(async () => expect(await position()).toBe('round 4'))
       await browser.press('ArrowRight', 'ArrowRight', 'ArrowLeft')

@@ -131,28 +131,18 @@ test('an action that is drawn can be removed during a rerun', async () => {
 })
 
 test.each(['play', 'runToEvent'])(
-  '%s while the cluster starts keeps the run from a program',
+  '%s while the cluster starts counts as a use of the run',
   async (command) => {
     const run = openFreshPage()
     const { opening } = openPage(run)
     opening.offer()
+    expect(opening.isUnclaimed()).toBe(true)
     void run.player[command]()
-    await opening.claimForProgram()
+    expect(opening.isUnclaimed()).toBe(false)
     await run.opened
-    expect(stateOf(run).scenario.nodes).toBe(OPENING.nodes)
     run.player.pause()
   },
 )
-
-test('Play just after a program’s first call is not lost', async () => {
-  const run = openFreshPage()
-  const { opening } = openPage(run)
-  opening.offer()
-  const claimed = opening.claimForProgram()
-  run.player.play()
-  await claimed
-  expect(stateOf(run)).toMatchObject({ playing: true, scenario: { nodes: 12 } })
-})
 
 test('a saved run replaces the opening run, unless that has been used', async () => {
   const saved = savedText(await openAt(70))

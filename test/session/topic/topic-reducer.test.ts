@@ -11,8 +11,8 @@ const NETWORK = { kind: 'network', running: [1, 2, 4] }
 const select = (node) => ({ type: 'select', node })
 const follow = (update) => ({ type: 'follow', update })
 const highlight = (member) => ({ type: 'highlight', member })
-const act = (target, by = 'person') => ({ type: 'act', target, by })
-const undo = (saved, by = 'person') => ({ type: 'undo', saved: { ...NOTHING, ...saved }, by })
+const act = (target) => ({ type: 'act', target })
+const undo = (saved) => ({ type: 'undo', saved: { ...NOTHING, ...saved } })
 
 test.each([
   ['selecting turns to the node', ABOUT_N3, select(1), { selected: 1, topic: 'member' }],
@@ -39,19 +39,9 @@ test.each([
   ['a call keeps the update', FOLLOWING, act({ kind: 'call' }), FOLLOWING],
   ['a call keeps the network', { topic: 'network' }, act({ kind: 'call' }), { topic: 'network' }],
   ['a call is the first topic', { selected: 1 }, act({ kind: 'call' }), { selected: 1, topic: 'member' }],
-  ['a program’s kill', FOLLOWING, act(N3, 'program'), { ...ABOUT_N3, followed: UPDATE }],
-  ['a program’s dropped message', FOLLOWING, act({ kind: 'message' }, 'program'), FOLLOWING],
-  [
-    'a program’s split',
-    { ...FOLLOWING, selected: 3 },
-    act(NETWORK, 'program'),
-    { ...FOLLOWING, selected: 3, topic: 'network' },
-  ],
   ['undo brings the update back', ABOUT_N3, undo(FOLLOWING), FOLLOWING],
   ['undo brings the member back', FOLLOWING, undo(ABOUT_N3), ABOUT_N3],
   ['undo keeps the selection', { selected: 1 }, undo({ selected: 2 }), { selected: 1, focus: 2 }],
-  ['a program’s undo keeps the update', FOLLOWING, undo({}, 'program'), { followed: UPDATE }],
-  ['a program’s undo follows nothing anew', ABOUT_N3, undo(FOLLOWING, 'program'), { focus: 2 }],
   [
     'loading replaces what it names',
     ABOUT_N3,

@@ -443,7 +443,7 @@ describe('the page’s memory guard', () => {
     const run = openLink()
     await run.opened
     expect(stateOf(run)).toMatchObject(ASKED)
-    await openPage(run).opening.claimForProgram()
+    await createApi(openPage(run)).state()
     expect(stateOf(run)).toMatchObject(ARRIVED)
   })
 
@@ -453,7 +453,7 @@ describe('the page’s memory guard', () => {
         const engine = createWorkerEngine(...options)
         const advance = (round, ...rest) => {
           const chunks = engine.advance(round, ...rest)
-          if (round > 1) openPage(run).opening.claimForProgram()
+          if (round > 1) createApi(openPage(run)).state()
           return chunks
         }
         return { ...engine, advance }

@@ -97,7 +97,7 @@ export async function repeatFaults(run: RunHandle): Promise<void> {
   const { playing } = run.player.store.get()
   const revised = run.revise(faults.map((next) => ({ old: null, next })))
   const arrived = run.player.seek(first.at + 1)
-  run.viewState.dispatch({ type: 'act', target: actionTarget(run, first), by: 'person' })
+  run.viewState.dispatch({ type: 'act', target: actionTarget(run, first) })
   if (playing) run.player.play()
   await Promise.all([revised, arrived])
 }
