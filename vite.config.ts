@@ -23,9 +23,6 @@ const CHUNKS = [
   { name: 'page', tags: ['$initial' as const] },
   // What the languages import. In a later chunk it would make the first words wait for all of that chunk.
   { name: 'format', test: /src\/(locales\/(format|fault-labels)|sim\/core\/input\/input-path)\.ts/ },
-  // A deflated link waits for this before the page starts. `short-link.ts` makes it import the entry. Otherwise Rolldown
-  // would move the helpers that both use into a chunk of their own, and the first screen would wait for that too.
-  { name: 'deflate', test: /src\/session\/share\/(deflate|short-link)\.ts/ },
   // A link to View as or to a large cluster draws nothing without these, so it must not wait for the next chunk.
   { name: 'adapters', test: /src\/(model\/other-adapters\.ts|app\/playground\/view-as\/)/ },
   { name: 'playground', test: isPlayground },
@@ -62,8 +59,9 @@ export default defineConfig({
     cssCodeSplit: false,
     // An asset folded into the page as data: would be a script or style that the policy refuses.
     assetsInlineLimit: 0,
-    // In minified kB. test/browser/first-screen.test.ts holds the first screen to its gzipped budget.
-    chunkSizeWarningLimit: 1050,
+    // In minified kB. Gzipped, that is the 390 kB that the larger language leaves of the first screen's 475 kB.
+    // test/browser/first-screen.test.ts holds the page to that limit.
+    chunkSizeWarningLimit: 1090,
     rolldownOptions: {
       // `CHUNKS` decides where a module goes, so a component may be lazy in one chunk and imported in another.
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },

@@ -23,7 +23,6 @@ import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createApi } from './api/api.ts'
 import { App } from './app.tsx'
 import { repairPageUrl } from './browser/forwarded-url.ts'
-import { inflateFor } from './browser/inflate-for.ts'
 import { hasServiceWorker, registerServiceWorker } from './browser/offline.ts'
 import { setUpPrinting } from './browser/printing.ts'
 import { setUpSessionRestore } from './browser/session-restore.ts'
@@ -65,7 +64,6 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const linksToFullPage = isEmbedded && !isRunFragment(route.runFragment()) && route.get().lesson === null
   const run = openRun(fragment, {
     ...cluster,
-    inflate: await inflateFor(fragment),
     startPreview: withHandover(cluster.startPreview, cluster.startEngine),
     opening: isOpening ? OPENING : undefined,
     viewState: { ...viewState, view: DEFAULT_VIEW.name },
@@ -138,8 +136,9 @@ function setUpBrowser(page: Page, snapshot: TabSnapshot | null): void {
   keepFocusInPage()
   ignoreSwipesOverSliders()
   setUpPrinting(page)
-  syncUrl(page, setUpSessionRestore(page, snapshot))
+  // This listens first, because the restore may find that the address has changed to another link.
   openLinkedRuns(page)
+  syncUrl(page, setUpSessionRestore(page, snapshot))
   listenToHost(page, window.playground)
 }
 

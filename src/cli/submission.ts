@@ -4,7 +4,6 @@ import { decodeText } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
 import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
-import { inflate } from '../session/share/deflate.ts'
 import { readFragment } from '../session/share/link.ts'
 import type { InputError, Result } from '../sim/core/result.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
@@ -117,7 +116,7 @@ function holdsLink(text: string, path: string): boolean {
 function scenarioIn(text: string, path: string, protocol: string): Scenario {
   if (/\.jsonc?$/i.test(path) || /^\s*\{\s*"/.test(text))
     return scenarioOf(readScenarioFile(text, LOCAL_REGISTRY))
-  if (holdsLink(text, path)) return scenarioOf(readFragment(text, LOCAL_REGISTRY, inflate))
+  if (holdsLink(text, path)) return scenarioOf(readFragment(text, LOCAL_REGISTRY))
   const isScript = isGivenAsScript(path)
   if (OTHER_FORMAT.test(text) || !(isScript || PROTOCOL_NAMES.test(text)))
     throw new UnreadWork('The file is not a script, and has no link to a run.')

@@ -35,7 +35,7 @@ import type { RoundSamples } from './samples/round-samples.ts'
 import type { StartWorkers } from './samples/runner.ts'
 import { runsOriginalRule, stormPauseAfter } from './script/original-rule.ts'
 import { firstScriptCrash } from './script/script-crash.ts'
-import { type Inflate, isRunFragment, readFragment, type SharedRun } from './share/link.ts'
+import { isRunFragment, readFragment, type SharedRun } from './share/link.ts'
 import { createShareCommands, type ShareCommands } from './share/share-commands.ts'
 import { initialRunState, type RunState } from './state.ts'
 import { positionAfterAction } from './steps/steps.ts'
@@ -374,20 +374,16 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
 export function openRun(
   fragment: string,
   {
-    inflate,
     isConfirmed,
     opening,
     ...options
   }: Omit<RunOptions, 'scenario' | 'shared' | 'error'> & {
-    readonly inflate?: Inflate | undefined
     readonly isConfirmed?: boolean
     readonly opening?: { readonly nodes: number; readonly tick: number } | undefined
   },
 ): Run {
   const { registry, device = DEFAULT_DEVICE } = options
-  const read = isRunFragment(fragment)
-    ? readFragment(fragment, withLargeClusters(registry, device), inflate)
-    : null
+  const read = isRunFragment(fragment) ? readFragment(fragment, withLargeClusters(registry, device)) : null
   if (!read?.ok) {
     const scenario = defaultScenario(registry, opening?.nodes)
     const start = opening && { shared: { scenario, tick: opening.tick, viewState: {}, digest: null } }

@@ -1,7 +1,6 @@
 /** What a page of another origin can learn of the work that is stored in the browser. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { inflate } from '../../src/session/share/deflate.ts'
 import { readLink, writeLink } from '../../src/session/share/link.ts'
 import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -26,7 +25,7 @@ async function writeInLab(page) {
   await expect.poll(async () => textOf(await call(page, 'link'))).toContain(SECRET)
 }
 
-const textOf = (link) => JSON.stringify(readLink(link, inflate))
+const textOf = (link) => JSON.stringify(readLink(link))
 
 /** Makes the page the host of a new frame or window. */
 const openAsHost = (page, src, kind) =>

@@ -37,12 +37,6 @@ test('Share deflates a long link, which opens when it is followed, typed or past
   await expect(page.locator('.graph-node')).toHaveCount(2)
 })
 
-test('the compression library is a download of its own', async ({ page }) => {
-  const download = page.waitForResponse(/assets\/deflate-/)
-  await openPage(page, deflated('run', { scenario: { nodes: 2 } }))
-  expect(await (await download).text()).toContain('invalid zlib data')
-})
-
 test('a playlist and a plan open from deflated links', async ({ page }) => {
   await page.goto(deflated('ask', { title: 'Week 3', questions: [{ scenario, asked: 20 }] }))
   await expect(page.getByRole('region', { name: 'Week 3' })).toBeVisible()

@@ -4,7 +4,6 @@ import { pageSettings } from '../../session/page-parts.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
 import type { Page } from '../page.ts'
 import { waitForLessonToClose } from '../route.ts'
-import { inflateFor } from './inflate-for.ts'
 import type { SessionRestore } from './session-restore.ts'
 
 /** The URL is updated after this much quiet, because browsers reject more than a few changes a second. */
@@ -61,7 +60,7 @@ export function syncUrl(
 export function openLinkedRuns({ run, route }: Page): void {
   const open = async (fragment: string): Promise<void> => {
     await waitForLessonToClose()
-    const read = run.reportError(readFragment(fragment, run.loadRegistry, await inflateFor(fragment)))
+    const read = run.reportError(readFragment(fragment, run.loadRegistry))
     if (!read.ok) return
     await run.openLink({
       ...read.value,

@@ -9,7 +9,6 @@ import { withTimeoutText } from '../../locales/timeout.ts'
 import { describeQuestion } from '../../model/race/question.ts'
 import { useLiveValue, useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
-import { inflate } from '../../session/share/deflate.ts'
 import { readLink } from '../../session/share/link.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
@@ -251,7 +250,7 @@ interface LinkedPlan {
 
 function readLinkedPlan(fragment: string, registry: Registry): LinkedPlan {
   if (fragment === '') return {}
-  const link = readLink(fragment, inflate)
+  const link = readLink(fragment)
   if (!link.ok) return { error: link.error }
   const plan = readPlan(link.value, registry)
   if (!plan.ok) return { error: plan.error }

@@ -3,7 +3,6 @@
  * panel.
  */
 import { peek } from '../../session/session.ts'
-import { inflate } from '../../session/share/deflate.ts'
 import './lesson-panel.css'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { EXERCISE_PREFIX } from '../../lessons/exercises/list.ts'
@@ -226,7 +225,7 @@ async function findLesson(
 ): Promise<Omit<OpenLesson, 'session' | 'sheet'> | null> {
   if (name === CUSTOM_LESSON) {
     const { fragment } = route.get()
-    const read = run.reportError(readCustomLessonFragment(fragment, run.registry, inflate))
+    const read = run.reportError(readCustomLessonFragment(fragment, run.registry))
     if (!read.ok) return null
     const { fileWarning } = course.get()
     const warning = fileWarning?.fragment === fragment ? fileWarning.warning : undefined

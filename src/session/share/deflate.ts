@@ -1,4 +1,4 @@
-/** The compression of long links, in zlib's format. The page loads it only when it is needed. */
+/** The compression of long links, in zlib's format. */
 import { strFromU8, strToU8, Unzlib, zlibSync } from 'fflate'
 
 /** This much inflates to a megabyte at most. */

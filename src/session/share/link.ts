@@ -12,7 +12,7 @@ import { err, ok, type Result } from '../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { type PlayerState, readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
-import type { inflate } from './deflate.ts'
+import { inflate } from './deflate.ts'
 
 /** What Next step kept to when it led to a position: the topic's steps, or all of them. */
 export const STEPPING = ['topic', 'all'] as const
@@ -65,13 +65,6 @@ export function toBase64Url(binary: string): string {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
-/** Readers take this as an argument, so that it stays out of the first screen. */
-export type Inflate = typeof inflate
-
-export function isDeflatedLink(text: string): boolean {
-  return findLink(text)?.isDeflated ?? false
-}
-
 /** Returns the kind of the link in a fragment, a URL or a message, even if it is damaged; null if none. */
 export function linkKindOf(text: string): LinkKind | null {
   return findLink(text)?.kind ?? null
@@ -81,7 +74,7 @@ export function linkKindOf(text: string): LinkKind | null {
  * Returns the object in a link of any kind. Never throws. JSON marks its own end, so whatever was appended
  * to the link can be ignored, and a link without that end was cut short.
  */
-export function readLink(text: string, inflate?: Inflate): Result<Record<string, unknown>> {
+export function readLink(text: string): Result<Record<string, unknown>> {
   const tooLong = err('too-long', { maximum: MAXIMUM_CHARACTERS })
   if (text.length > MAX_FORWARDED_CHARACTERS) return tooLong
   const { kind = '', rest = '', isDeflated } = findLink(text) ?? {}
@@ -92,7 +85,7 @@ export function readLink(text: string, inflate?: Inflate): Result<Record<string,
   const decode = (base64: string): Result<Record<string, unknown>> => {
     if (!isDeflated) return parseObject(fromBase64(base64))
     const maxBytes = (maxDigits * 3) / 4
-    const inflated = inflate?.(fromBase64(base64), maxBytes)
+    const inflated = inflate(fromBase64(base64), maxBytes)
     if (!inflated) return err('link-damaged')
     if (inflated.binary.length > maxBytes)
       return err('link-inflates-too-far', { maximum: MAXIMUM_CHARACTERS })
@@ -206,8 +199,8 @@ export function isRunFragment(fragment: string): boolean {
 }
 
 /** Parses a run's fragment. Never throws. */
-export function readFragment(fragment: string, registry: Registry, inflate?: Inflate): Result<SharedRun> {
-  const raw = readLink(fragment, inflate)
+export function readFragment(fragment: string, registry: Registry): Result<SharedRun> {
+  const raw = readLink(fragment)
   if (!raw.ok) return raw
   return (linkKindOf(fragment) === 'crowd' ? readCrowdLink : readShared)(raw.value, registry)
 }

@@ -1,4 +1,4 @@
-import { deflate, inflate } from './deflate.ts'
+import { deflate } from './deflate.ts'
 import { linkKindOf, readLink, toBase64Url } from './link.ts'
 
 /** Some mail programs do not link a longer URL. */
@@ -15,5 +15,5 @@ export function shortenLink(url: string): string {
   if (/[-_]$/.test(digits)) digits = toBase64Url(deflate(`${json} `))
   const short = new URL(`#${linkKindOf(url)}z=${digits}`, url).href
   // The longest link has no room for the space.
-  return readLink(short, inflate).ok ? short : url
+  return readLink(short).ok ? short : url
 }

@@ -7,7 +7,6 @@ import { readCustomLessonFragment } from '../../../src/app/lessons/custom/custom
 import { readRoute } from '../../../src/app/route.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { simulate } from '../../../src/index.ts'
-import { inflate } from '../../../src/session/share/deflate.ts'
 import {
   type LinkKind,
   linkKindOf,
@@ -118,7 +117,7 @@ describe('a forwarded link', () => {
         const json = JSON.stringify(content)
         const { hash } = forward(`#${kind}z=${deflateSync(json).toString('base64url')}`)
         expect(linkKindOf(hash)).toBe(kind)
-        expect(readLink(hash, inflate)).toEqual({ ok: true, value: JSON.parse(json) })
+        expect(readLink(hash)).toEqual({ ok: true, value: JSON.parse(json) })
       }),
       { numRuns: CASES.plain },
     )

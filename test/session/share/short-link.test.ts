@@ -34,7 +34,7 @@ const runFragment = (scenario) =>
 const playlistFragment = (scenarios, title = 'Lecture') =>
   customLessonFragment({ title, questions: scenarios.map((scenario) => ({ scenario, asked: 20 })) })
 const digestOf = (scenario) => simulate(scenario, { rounds: 6 }).digest
-const errorOf = (link: string) => readLink(link, inflate).error?.code
+const errorOf = (link: string) => readLink(link).error?.code
 
 test('scenarios and playlists have the same digests through both kinds of link', async () => {
   const scenarios = fc.array(
@@ -48,8 +48,8 @@ test('scenarios and playlists have the same digests through both kinds of link',
       const short = plain.map(shortenLink)
       expect(short.map((link) => new URL(link).hash.slice(0, 6))).toEqual(['#runz=', '#askz='])
       for (const [run, playlist] of [plain, short]) {
-        expect(digestOf(readFragment(run, WORKER_REGISTRY, inflate).value.scenario)).toBe(digests[0])
-        const { questions } = readCustomLessonFragment(playlist, WORKER_REGISTRY, inflate).value.lesson
+        expect(digestOf(readFragment(run, WORKER_REGISTRY).value.scenario)).toBe(digests[0])
+        const { questions } = readCustomLessonFragment(playlist, WORKER_REGISTRY).value.lesson
         expect(questions.map(({ scenario }) => digestOf(scenario))).toEqual(digests)
       }
       expect(answersName('own', short[1])).toBe(answersName('own', plain[1]))
@@ -127,12 +127,12 @@ describe.each(['-', '_', '_-'])('a deflated link that ends in %s', (ending) => {
     expect(link).toMatch(/[a-z\d]$/i)
     const bytes = Buffer.from(link.split(`#${kind}z=`)[1], 'base64url')
     expect(JSON.parse(inflateSync(bytes).toString())).toEqual(content)
-    expect(readLink(link, inflate).value).toEqual(content)
+    expect(readLink(link).value).toEqual(content)
   })
 
   test('opens without that ending, whatever follows', () => {
     for (const after of ['', ending, ending[0], ').', '\nThanks, Ada', '">My run</a>', '&utm_source=mail'])
-      expect(readLink(`#askz=${rest}${after}`, inflate).value).toEqual(content)
+      expect(readLink(`#askz=${rest}${after}`).value).toEqual(content)
   })
 
   test('is refused if it has lost more, or if its checksum differs', () => {

@@ -2,7 +2,6 @@
 
 import type { Answer, AnswerForm, Figure, Figures, FigureUnit, Lesson } from '../../../lessons/lesson.ts'
 import { lessonIdentity } from '../../../migrations/lesson-identity.ts'
-import { inflate } from '../../../session/share/deflate.ts'
 import { readLink } from '../../../session/share/link.ts'
 import { readJson, type StorageArea, save } from '../../../session/storage/storage.ts'
 import { digestOfText } from '../../../sim/core/records/digest.ts'
@@ -56,7 +55,7 @@ export interface Answered {
  * known by what its link holds.
  */
 export function answersName(lesson: string, fragment: string): string {
-  const link = readLink(fragment, inflate)
+  const link = readLink(fragment)
   return link.ok ? `${lesson}-${digestOfText(JSON.stringify(lessonIdentity(link.value)))}` : lesson
 }
 

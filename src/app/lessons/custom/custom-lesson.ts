@@ -22,7 +22,7 @@ import { withFormerTimeout } from '../../../migrations/comparisons.ts'
 import { mayDifferSince } from '../../../migrations/corrections.ts'
 import { comparisonMayDiffer } from '../../../session/comparison/corrected-comparison.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
-import { type Inflate, LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
+import { LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
 import { smallestStep } from '../../../sim/core/math/decimals.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
 import { err, type InputError, type Result } from '../../../sim/core/result.ts'
@@ -172,12 +172,8 @@ export function customLessonFragment(lesson: object): string {
 }
 
 /** Parses a lesson from a URL fragment. Never throws. */
-export function readCustomLessonFragment(
-  fragment: string,
-  registry: Registry,
-  inflate?: Inflate,
-): Result<CustomLesson> {
-  const raw = readLink(fragment, inflate)
+export function readCustomLessonFragment(fragment: string, registry: Registry): Result<CustomLesson> {
+  const raw = readLink(fragment)
   if (!raw.ok) return raw
   // The right answers hold for the defaults that the lesson was made with.
   return readCustomLesson(raw.value, registry, 'rules' in raw.value ? undefined : LAST_UNNAMED_EDITION)

@@ -24,11 +24,11 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
-import { lazy } from '../../../views/lazy.tsx'
 import { elementCentre } from '../../../views/menu-request.ts'
 import { TablePanel } from '../../../views/node-tables/table-panel.tsx'
 import { FoldContent } from '../../../views/panel/fold-content.tsx'
 import { MemberList } from '../../../views/panel/member-list.tsx'
+import { PairDetails } from '../../../views/panel/pair-details.tsx'
 import { useOpenMenu } from '../../../views/use-open-menu.ts'
 import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
@@ -36,8 +36,6 @@ import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
 import { CallButton, OnlyMyCalls } from './call-button.tsx'
 import './node-panel.css'
 import '../../../views/panel/panel-head.css'
-
-const PairDetails = lazy(async () => (await import('../../../views/panel/pair-details.tsx')).PairDetails)
 
 type SelectedProps = RunProps & { readonly node: number }
 

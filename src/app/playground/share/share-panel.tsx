@@ -2,7 +2,6 @@
 import { useId, useMemo, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
-import { inflate } from '../../../session/share/deflate.ts'
 import { linkKindOf } from '../../../session/share/link.ts'
 import { shortenLink } from '../../../session/share/short-link.ts'
 import { Choices } from '../../../ui/controls/choices.tsx'
@@ -90,7 +89,7 @@ function ShareOpenLesson() {
   const { share } = useMessages().lessons
   const { lesson, fragment } = useStore(route)
   const custom = useMemo(
-    () => (lesson === CUSTOM_LESSON ? readCustomLessonFragment(fragment, run.registry, inflate) : null),
+    () => (lesson === CUSTOM_LESSON ? readCustomLessonFragment(fragment, run.registry) : null),
     [lesson, fragment, run],
   )
   const file = custom?.ok ? custom.value.written : null
