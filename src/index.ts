@@ -1,4 +1,4 @@
-/** The library's public API. Everything exported here is stable: see docs/compatibility.md. */
+/** The library's public API. Everything exported here is stable: see docs/upgrading.md. */
 
 export type { DeathReport, RunReport } from './experiments/run.ts'
 export type { ActionInput, ScenarioInput } from './library/input.ts'

@@ -1,4 +1,4 @@
-/** The protocol and fault examples in CONTRIBUTING.md run as written. */
+/** The protocol and fault examples in the recipes run as written. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -22,11 +22,11 @@ mkdirSync(join(root, '.cache'), { recursive: true })
 const folder = mkdtempSync(join(root, '.cache/example-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** Loads the example that declares a name. */
-async function load<Example>(name: string, wrap: (code: string) => string): Promise<Example> {
-  const examples = [...readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8').matchAll(/```ts\n(.*?)```/gs)].map(
-    ([, code = '']) => code,
-  )
+/** Loads the example that declares a name from the README of a folder. */
+async function load<Example>(recipe: string, name: string, wrap: (code: string) => string): Promise<Example> {
+  const examples = [
+    ...readFileSync(join(root, recipe, 'README.md'), 'utf8').matchAll(/```ts\n(.*?)```/gs),
+  ].map(([, code = '']) => code)
   const path = join(folder, `${name}.ts`)
   writeFileSync(path, wrap(examples.find((code) => code.includes(`'${name}'`)) ?? ''))
   return import(path)
@@ -44,8 +44,8 @@ function beliefsAfter(kind: string, protocol: Protocol<never>, faults: readonly 
 }
 
 test('the example protocol detects silence, and a muted node still receives', async () => {
-  const { drums } = await load<{ drums: Protocol<never> }>('drums', asProtocolFile)
-  const { mute } = await load<{ mute: Fault }>('mute', asFaultFile)
+  const { drums } = await load<{ drums: Protocol<never> }>('src/sim/protocols', 'drums', asProtocolFile)
+  const { mute } = await load<{ mute: Fault }>('src/sim/faults', 'mute', asFaultFile)
   const faults = [...LOCAL_REGISTRY.faults, mute]
   expect(beliefsAfter('kill', drums, faults)).toEqual([STALE, undefined])
   expect(beliefsAfter('mute', drums, faults)).toEqual([STALE, LIVE])

@@ -1,15 +1,24 @@
 /** The paths and links in the documentation lead somewhere, and its generated reference is current. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parameterReference } from '../scripts/docs/parameter-reference.ts'
 import { MERGE_LINE, NAMES, pathOf } from '../scripts/docs/pictures/list.mjs'
-import { inProject } from '../scripts/project.mjs'
+import { inProject, root } from '../scripts/project.mjs'
 import { RULES_EDITION } from '../src/sim/core/records/digest.ts'
 import { SKELETON_SCRIPT } from '../src/sim/script/templates.ts'
 
 const manual = readdirSync(inProject('docs')).filter((name) => name.endsWith('.md'))
-const pages = ['README.md', 'README.zh.md', 'CONTRIBUTING.md', ...manual.map((name) => `docs/${name}`)]
+const recipes = globSync(['{src,scripts}/**/README.md', 'test/README.md'], { cwd: root }).map((path) =>
+  path.replaceAll('\\', '/'),
+)
+const pages = [
+  'README.md',
+  'README.zh.md',
+  'CONTRIBUTING.md',
+  ...manual.map((name) => `docs/${name}`),
+  ...recipes,
+]
 
 const read = (path: string) => readFileSync(inProject(path), 'utf8')
 const exists = (path: string) => existsSync(inProject(path))
@@ -60,9 +69,9 @@ describe.each(pages)('%s', (page) => {
   })
 
   test('links only to pages and headings that exist', () => {
-    const links = [...read(page).matchAll(/\]\((?!https?:|#)([^)#\s]+)(?:#([\w-]+))?\)/g)]
+    const links = [...read(page).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([\w-]+))?\)/g)]
     const broken = links.filter(([, path = '', anchor]) => {
-      const target = join(dirname(page), path)
+      const target = path === '' ? page : join(dirname(page), path)
       return !exists(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor))
     })
     expect(broken.map(([link]) => link)).toEqual([])
@@ -71,6 +80,11 @@ describe.each(pages)('%s', (page) => {
   test('has no command that fetches the package by its name', () => {
     expect(read(page).split('\n').filter(fetchesPackage)).toEqual([])
   })
+})
+
+test('CONTRIBUTING.md links to every README beside the code', () => {
+  const linked = [...read('CONTRIBUTING.md').matchAll(/\]\(([\w/-]+\/README\.md)/g)].map(([, path]) => path)
+  expect(new Set(linked)).toEqual(new Set(recipes))
 })
 
 describe('the pictures that `npm run pictures` takes', () => {
@@ -135,7 +149,31 @@ test.each([
   expect(modesIn(meaning)).toEqual(modes)
 })
 
-test('docs/compatibility.md lists this version with its rules edition', () => {
+describe('the releases', () => {
+  const CHANGELOG = 'docs/upgrading.md'
   const { version } = JSON.parse(read('package.json'))
-  expect(read('docs/compatibility.md')).toContain(`| ${version} | ${RULES_EDITION} |`)
+  const releases = [...read(CHANGELOG).matchAll(/^### ([\d.]+)\n\nRules edition (\d+)(, commit)?/gm)].map(
+    ([, name = '', edition, commit]) => ({ name, edition: Number(edition), hasCommit: commit !== undefined }),
+  )
+  const [newest, ...past] = releases
+
+  test('begin with this version and its rules edition', () => {
+    expect(newest).toMatchObject({ name: version, edition: RULES_EDITION })
+  })
+
+  test('each have their commit once they are past', () => {
+    expect(past.filter(({ hasCommit }) => !hasCommit)).toEqual([])
+  })
+
+  test('are named on no other page once they are past', () => {
+    const names = new Set(['0.1.0', ...past.map(({ name }) => name)])
+    const named = pages
+      .filter((page) => page !== CHANGELOG)
+      .flatMap((page) =>
+        (read(page).match(/\d+(\.\d+)+/g) ?? [])
+          .filter((number) => names.has(number))
+          .map((number) => `${page} names ${number}`),
+      )
+    expect(named).toEqual([])
+  })
 })
