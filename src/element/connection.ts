@@ -25,7 +25,8 @@ export function connect(
   onEvent: (name: string, data: Readonly<Record<string, unknown>>) => void,
 ): Connection {
   const pending = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
-  const ready = Promise.withResolvers<void>()
+  const handshake = new AbortController()
+  const ready = new Promise((resolve) => handshake.signal.addEventListener('abort', resolve))
   let port: MessagePort | undefined
   let closed: Error | undefined
   let nextId = 0
@@ -45,21 +46,19 @@ export function connect(
   const endHandshake = (): void => {
     clearInterval(ping)
     clearTimeout(timeout)
-    removeEventListener('message', onPong)
+    handshake.abort()
   }
   const onPong = ({ source, data, ports }: MessageEvent): void => {
     if (source !== frame.contentWindow || data !== 'PONG' || !ports[0]) return
     endHandshake()
     port = ports[0]
     port.onmessage = onReply
-    ready.resolve()
   }
-  addEventListener('message', onPong)
+  addEventListener('message', onPong, { signal: handshake.signal })
 
   function close(reason: string): void {
     closed ??= new Error(reason)
     endHandshake()
-    ready.resolve()
     port?.close()
     for (const { reject } of pending.values()) reject(closed)
     pending.clear()
@@ -68,7 +67,7 @@ export function connect(
   return {
     close,
     async call(command, args) {
-      await ready.promise
+      await ready
       if (closed) throw closed
       const id = nextId++
       port?.postMessage({ id, command, args })

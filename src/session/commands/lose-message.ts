@@ -53,10 +53,10 @@ export function createMessageLoss(
   const drops = new WeakSet<Action>()
   const travel =
     (move: History['undo'], stack: 'history' | 'undone'): History['undo'] =>
-    async (by) => {
+    async () => {
       const { scenario } = wanted
       const action = store.get()[stack].at(-1)?.change?.action
-      const arrived = move(by)
+      const arrived = move()
       if (action && drops.has(action) && wanted.scenario !== scenario)
         await wanted.set({ lastMove: 'message' })
       await arrived

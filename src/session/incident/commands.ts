@@ -58,17 +58,17 @@ export function withIncidents({ store, cursor }: CommandContext, run: History): 
   /** Where the run was when Undo closed an incident. */
   const closedAt = new WeakMap<Replay, { readonly scenario: Scenario; readonly redoSteps: number }>()
   return {
-    async undo(by) {
+    async undo() {
       const { replay, wantedScenario: scenario, undone } = store.get()
-      if (!replay) return run.undo(by)
+      if (!replay) return run.undo()
       closedAt.set(replay, { scenario, redoSteps: undone.length })
       store.set(closingIncident(store.get()))
     },
-    async redo(by) {
+    async redo() {
       const { replay, closedReplay, wantedScenario: scenario, undone } = store.get()
       if (replay) return
       const closed = closedReplay && closedAt.get(closedReplay)
-      if (closed?.scenario !== scenario || closed.redoSteps !== undone.length) return run.redo(by)
+      if (closed?.scenario !== scenario || closed.redoSteps !== undone.length) return run.redo()
       cursor.store.set({ playing: false })
       store.set({ replay: closedReplay, closedReplay: null, error: null })
     },
