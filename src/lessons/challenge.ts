@@ -11,10 +11,7 @@ export interface Challenge extends LessonSetup {
   readonly name: string
   /** The tick at which it opens, if it needs nodes that all know each other. */
   readonly startTick?: number
-  /**
-   * The actions on its card. None may win with its starting values. If there are `sliders` too, the action only sets
-   * up the attempt, and the card offers it once.
-   */
+  /** The actions on its card. None may win with its starting values. */
   readonly offers?: readonly Offer[]
   /** By kind of fault: values that replace the fault menu's defaults, where those would win. */
   readonly menuDefaults?: Readonly<Record<string, Params>>

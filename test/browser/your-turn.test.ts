@@ -243,10 +243,8 @@ test('a challenge opens from the course, and a slider on its card solves it', as
     /not solved yet.*A lossy network/,
   )
   await link.click()
-  const loss = page.getByRole('form', { name: 'Actions' }).getByRole('button', { name: /20\s% loss/ })
-  await loss.click()
   await expect(page.locator('.faults-in-force')).toContainText(/20\s% loss/)
-  await expect(loss, 'a second press would add a second loss').toBeDisabled()
+  await expect(page.getByRole('form', { name: 'Actions' })).toHaveCount(0)
   await page.locator('.challenge').getByRole('slider', { name: 'Timeout' }).press('End')
   await expect(page.locator('.challenge').getByRole('slider', { name: 'Timeout' })).toHaveValue('5000')
   await call(page, 'step', 100)

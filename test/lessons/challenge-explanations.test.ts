@@ -16,7 +16,7 @@ import { frameAt } from '../../src/sim/trace/derived.ts'
 import { readEvents } from '../../src/sim/trace/reader.ts'
 import { slowTest } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
-import { act, attempt, both, delayed, range, skew, split, underLoss } from './challenge-support.ts'
+import { act, attempt, both, delayed, range, skew, split, tuned } from './challenge-support.ts'
 
 /** Reads a run's facts from its events, without the queries that the explanations use. */
 function factsOf(scenario, trace, endTick) {
@@ -341,10 +341,10 @@ const WINS = {
     ['unrefuted accuser longer', delayed(1, '')],
   ],
   lossy: [
-    ['more oldest', underLoss({ fanout: 2 })],
-    ['longer oldest', underLoss({ tFailMs: 5000 })],
-    ['longer more oldest', underLoss({ tFailMs: 3000, fanout: 4 })],
-    ['more oldest', underLoss({ exchange: 'push-pull' })],
+    ['more oldest', tuned({ fanout: 2 })],
+    ['longer oldest', tuned({ tFailMs: 5000 })],
+    ['longer more oldest', tuned({ tFailMs: 3000, fanout: 4 })],
+    ['more oldest', tuned({ exchange: 'push-pull' })],
   ],
   thrifty: [
     ['rarely oldest', { params: { roundMs: 400, tFailMs: 11_000 } }],

@@ -15,8 +15,11 @@ import { play, scenarioOf, traceOf } from '../support/play.ts'
 const MAX_ROUNDS = 240
 export const range = (length) => Array.from({ length }, (_, i) => i)
 
-/** Plays a move until it is decided. An action's `at` counts from `delay` rounds after the challenge has opened. */
-export function attempt(name, { actions = [], params = {}, ...rest }, delay = 0) {
+/**
+ * Plays a move until it is decided. An action's `at` counts from `delay` rounds after the challenge has opened. `given`
+ * replaces the challenge's own actions.
+ */
+export function attempt(name, { actions = [], params = {}, given, ...rest }, delay = 0) {
   const challenge = CHALLENGES.find((one) => one.name === name)
   const start = scenarioOf(challenge.scenario)
   const { ticksPerRound } = start.params
@@ -26,7 +29,7 @@ export function attempt(name, { actions = [], params = {}, ...rest }, delay = 0)
     ...challenge.scenario,
     ...rest,
     params: rest.protocol ? {} : { ...challenge.scenario.params, ...params },
-    actions: [...start.actions, ...added].sort((a, b) => a.at - b.at),
+    actions: [...(given ?? start.actions), ...added].sort((a, b) => a.at - b.at),
   })
   const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
   const played = { scenario, trace: traceOf(scenario, []) }
@@ -82,7 +85,7 @@ function expectTrue(name, { condition, tick, figures }, { trace }) {
 }
 
 export const act = (kind, fields = {}) => ({ actions: [{ kind, ...fields }] })
-export const underLoss = (params, fields = {}) => ({ ...act('loss', { percent: 20, ...fields }), params })
+export const tuned = (params) => ({ params })
 export const skew = (aheadMs, node = 3) => act('offset', { node, aheadMs })
 export const delayed = (rounds, to = '3') =>
   act('latency', { to, minTicks: 20 * rounds, maxTicks: 20 * rounds })

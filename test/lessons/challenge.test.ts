@@ -15,20 +15,13 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { slowTest } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
-import {
-  act,
-  attempt,
-  both,
-  delayed,
-  range,
-  skew,
-  split,
-  splitAndHeal,
-  underLoss,
-} from './challenge-support.ts'
+import { act, attempt, both, delayed, range, skew, split, splitAndHeal, tuned } from './challenge-support.ts'
 
 const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000 }
 const SAFE = { tFailMs: 5000, fanout: 2 }
+
+/** A move in `lossy` that puts another loss in place of the challenge's own. */
+const otherLoss = (params, fields) => ({ ...act('loss', { percent: 20, ...fields }), params, given: [] })
 
 const startingAction = (offer) =>
   offer.action(Object.fromEntries(offer.fields.map((field) => [field.name, field.default])))
@@ -78,7 +71,7 @@ const IDEAS = {
   parted: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(50, 90), side()),
   reunion: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(14, 36), side()),
   lifeguard: ({ between }) => delayed(between(5, 19), String(between(0, 11))),
-  lossy: ({ between }) => underLoss({ tFailMs: 500 * between(7, 10), fanout: between(2, 4) }),
+  lossy: ({ between }) => tuned({ tFailMs: 500 * between(7, 10), fanout: between(2, 4) }),
   thrifty: ({ between }) => ({
     params: { roundMs: 50 * between(20, 22), tFailMs: 100 * between(100, 119), fanout: 3 },
   }),
@@ -233,18 +226,18 @@ test.each([
   ['lifeguard', 'few', delayed(1)],
   ['lifeguard', 'control', delayed(40)],
   ['lifeguard', 'forbidden', split(0)],
-  ['lossy', 'won', underLoss(SAFE)],
-  ['lossy', 'won', underLoss({ fanout: 2 })],
-  ['lossy', 'won', underLoss({ tFailMs: 3750 })],
-  ['lossy', 'won', underLoss({ tFailMs: 4000 })],
-  ['lossy', 'alarm', underLoss({})],
-  ['lossy', 'loss', { params: SAFE }],
-  ['lossy', 'won', underLoss(SAFE, { at: -200, forTicks: 1000 })],
-  ['lossy', 'won', underLoss(SAFE, { to: '0-11' })],
-  ['lossy', 'loss', underLoss({}, { to: '0-10' })],
-  ['lossy', 'unlisted', underLoss({}, { percent: 100, at: -200 })],
-  ['lossy', 'loss', both(underLoss({}), act('heal', { at: 20 }))],
-  ['lossy', 'loss', underLoss({}, { percent: 10 })],
+  ['lossy', 'won', tuned(SAFE)],
+  ['lossy', 'won', tuned({ fanout: 2 })],
+  ['lossy', 'won', tuned({ tFailMs: 3750 })],
+  ['lossy', 'won', tuned({ tFailMs: 4000 })],
+  ['lossy', 'alarm', tuned({})],
+  ['lossy', 'loss', { params: SAFE, given: [] }],
+  ['lossy', 'won', otherLoss(SAFE, { at: -200, forTicks: 1000 })],
+  ['lossy', 'won', otherLoss(SAFE, { to: '0-11' })],
+  ['lossy', 'loss', otherLoss({}, { to: '0-10' })],
+  ['lossy', 'unlisted', otherLoss({}, { percent: 100, at: -200 })],
+  ['lossy', 'loss', act('heal', { at: 20 })],
+  ['lossy', 'loss', otherLoss({}, { percent: 10 })],
   ['lossy', 'timeout', { params: { tFailMs: 60_000 } }],
   ['thrifty', 'won', { params: { ...ONCE_A_SECOND, fanout: 3 } }],
   ['thrifty', 'bytes', { params: { ...ONCE_A_SECOND, fanout: 5 } }],
@@ -264,7 +257,7 @@ test('a fault after the goal does not undo it', () => {
 })
 
 test('the moment of a false positive shows the observer’s entry for the member', () => {
-  const { miss } = attempt('lossy', underLoss({})).goal
+  const { miss } = attempt('lossy', tuned({})).goal
   const { observer, node } = miss.figures
   expect(viewOfMiss(miss)).toEqual({ selected: observer.value, focus: node.value, topic: 'member' })
 })

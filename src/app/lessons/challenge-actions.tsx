@@ -23,8 +23,6 @@ interface Props extends RunProps {
   /** Whether the attempt has had the one action that it may have. The fields can always be set for the next one. */
   readonly isUsedUp: boolean
   readonly isLost: boolean
-  /** Whether the action only sets up the attempt, and sliders decide it. */
-  readonly isSetup: boolean
   /** Hides it, and keeps what the student has entered. */
   readonly hidden: boolean
 }
@@ -35,7 +33,7 @@ interface Entered {
   readonly drafts?: Readonly<Record<string, FaultDraft>> | undefined
 }
 
-export function ChallengeActions({ run, lesson, offers, isUsedUp, isLost, isSetup, hidden }: Props) {
+export function ChallengeActions({ run, lesson, offers, isUsedUp, isLost, hidden }: Props) {
   const t = useMessages()
   const card = CHALLENGE_CARD[t.language]
   const { nodes, params } = useRun(run, (state) => state.scenario)
@@ -53,7 +51,6 @@ export function ChallengeActions({ run, lesson, offers, isUsedUp, isLost, isSetu
   const error = read.ok ? null : read.error
   const canAct = !isLost && !isUsedUp
   const howToGoOn = (): string => {
-    if (isSetup) return isUsedUp ? card.applied : card.applyFirst
     if (isLost) return card.howToRetry
     return isUsedUp ? card.usedUp : card.howToAct
   }
@@ -101,7 +98,7 @@ export function ChallengeActions({ run, lesson, offers, isUsedUp, isLost, isSetu
         {read.ok ? actionLabel(t.faultMessages, read.value, params) : lookUpLabel(card.offers, offer.name)}
       </button>
       <p className="note">{howToGoOn()}</p>
-      {!isLost && !isSetup && <Remedies run={run} />}
+      {!isLost && <Remedies run={run} />}
     </form>
   )
 }

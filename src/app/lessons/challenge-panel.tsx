@@ -62,8 +62,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const isWon = reachedTick !== null && withstands === true
   // Before the first action there is no attempt to comment on.
   const hasPlayed = usePlayer(run, ({ cursorTick }) => cursorTick > (challenge.startTick ?? 0))
-  const hasSliders = challenge.sliders !== undefined
-  const needsNoAction = hasSliders || typeof goal?.tick === 'number'
+  const needsNoAction = challenge.sliders !== undefined || typeof goal?.tick === 'number'
   const isUnderWay = actions > 0 || (hasPlayed && needsNoAction)
   const miss = goal?.miss?.isFinal || isUnderWay ? goal?.miss : undefined
   const isLost = miss?.isFinal === true || (reachedTick !== null && withstands === false)
@@ -124,8 +123,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
             run={run}
             lesson={CHALLENGE_PREFIX + challenge.name}
             offers={challenge.offers}
-            isUsedUp={(challenge.takesOneFault === true || hasSliders) && actions > 0}
-            isSetup={hasSliders}
+            isUsedUp={challenge.takesOneFault === true && actions > 0}
             isLost={isLost}
             hidden={isWon}
           />

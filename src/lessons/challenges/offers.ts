@@ -25,13 +25,6 @@ export const slow = (node: number, every: number): Offer =>
 
 export const cut = (from: number, to: number): Offer => plain('cut', member('from', from), member('to', to))
 
-/** Offers a fixed loss. The goal sets the percentage, so there is no field. */
-export const loss = (percent: number): Offer => ({
-  name: 'loss',
-  fields: [],
-  action: () => ({ kind: 'loss', percent }),
-})
-
 export const setClock = (node: number, aheadMs: number): Offer =>
   plain(
     'offset',

@@ -18,13 +18,14 @@ import {
 import type { ScenarioTrace } from '../lesson.ts'
 import { durationBetween, tickAfterDetection } from '../trace-queries.ts'
 import { oldestTimestamp } from './causes.ts'
-import { loss } from './offers.ts'
 import { changesBetween, entriesAt, pairFigures, rangeAround, ticksIn } from './queries.ts'
 
 const JOIN_MS = 10_000
 /** A hundred rounds of the default length. It is not counted in rounds, which could be made to end before any timeout. */
 const LOSSY_MS = 25_000
 const MIN_LOSS_PERCENT = 20
+/** The nodes have joined by then. */
+const LOSS_TICK = 200
 const MAX_TIMEOUT_MS = 5000
 const LOSSY_START = { tFailMs: 2500, messagesPerSecond: 4 }
 const FANOUT = { name: 'fanout', minimum: 1, maximum: 6, step: 1 }
@@ -82,15 +83,18 @@ function explainLossy(played: ScenarioTrace, fromTick: number, endTick: number):
   }
 }
 
-/** Lose at least a fifth of all messages, with no false positive. */
+/** A fifth of all messages is lost. Find settings with no false positive. */
 export const lossy: Challenge = {
   name: 'lossy',
-  // Adding the loss is the player's move. If the scenario had it too, a program that adds it would get two losses.
-  scenario: { nodes: 12, seed: 7, params: { tFailMs: LOSSY_START.tFailMs } },
+  scenario: {
+    nodes: 12,
+    seed: 7,
+    params: { tFailMs: LOSSY_START.tFailMs },
+    actions: [{ at: LOSS_TICK, kind: 'loss', percent: MIN_LOSS_PERCENT }],
+  },
   viewState: { view: 'graph' },
-  startTick: 200,
+  startTick: LOSS_TICK,
   roundsPerSecond: 8,
-  offers: [loss(MIN_LOSS_PERCENT)],
   sliders: [{ name: 'tFailMs', minimum: 500, maximum: MAX_TIMEOUT_MS, step: 250 }, FANOUT],
   allows: ({ kind }) => kind === 'loss',
   goal(attempt) {

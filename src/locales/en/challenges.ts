@@ -12,7 +12,6 @@ const offers: ByName<string> = {
   delayOutgoing: 'Delay outgoing',
   offset: 'Set a clock',
   drift: 'Let it drift',
-  loss: 'Lose messages',
 }
 
 /** By action: what its fields do not say. */
@@ -30,8 +29,6 @@ export const enChallengeCard = {
   howToAct: 'Apply an action, then press Play.',
   usedUp: 'Only one action is allowed. Press Play, or start again.',
   howToRetry: 'Start again to try other values.',
-  applyFirst: 'Apply this first.',
-  applied: 'You have acted. Start again to remove your actions.',
   howToTune: 'Move a slider, then press Play.',
   howToRetune: 'Move a slider to try other values.',
   offers,
@@ -257,9 +254,9 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   lossy: {
-    goal: 'Lose 20% of all messages, and find settings with which the cluster gets through 25 seconds without a false positive. The timeout may be at most 5 seconds.',
+    goal: 'From now on, 20% of all messages are lost. Find settings with which the cluster gets through 25 seconds without a false positive. The timeout may be at most 5 seconds.',
     hint: 'A false positive needs every path of a new timestamp to fail. What gives it more paths, or more time?',
-    solution: 'Apply the loss. Then raise the fanout to 2, or the timeout to 5 seconds. Each has its price.',
+    solution: 'Raise the fanout to 2, or the timeout to 5 seconds. Each has its price.',
     why: {
       longer: 'A longer timeout gives a fresh timestamp more time to arrive.',
       more: 'More messages give a fresh timestamp more paths around the losses.',

@@ -7,8 +7,6 @@ export const zhChallengeCard: typeof enChallengeCard = {
   howToAct: '先执行操作，再点击“播放”。',
   usedUp: '只能执行一个操作。请点击“播放”，或重新开始。',
   howToRetry: '重新开始后，可以换个值再试。',
-  applyFirst: '请先执行这个操作。',
-  applied: '你已执行操作。重新开始可清除你的操作。',
   howToTune: '先拖动滑块，再点击“播放”。',
   howToRetune: '拖动滑块，可以换个值再试。',
   offers: {
@@ -22,7 +20,6 @@ export const zhChallengeCard: typeof enChallengeCard = {
     delayOutgoing: '延迟发送',
     offset: '拨动时钟',
     drift: '时钟漂移',
-    loss: '丢包',
   },
   notes: {
     offset: '负数表示拨慢。',
@@ -236,9 +233,9 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   lossy: {
-    goal: '让网络丢失 20% 的消息，再找到一组设置，使集群连续 25 秒不出现误报。超时最多 5 秒。',
+    goal: '从现在起，网络会丢失 20% 的消息。请找到一组设置，使集群连续 25 秒不出现误报。超时最多 5 秒。',
     hint: '只有新时间戳的所有传播路径都失败，才会误报。怎样给它更多路径或更多时间？',
-    solution: '先加上丢包，再把扇出增大到 2，或把超时延长到 5 秒。两者各有代价。',
+    solution: '把扇出增大到 2，或把超时延长到 5 秒。两者各有代价。',
     why: {
       longer: '超时更长，新时间戳就有更多时间送达。',
       more: '消息更多，新时间戳就有更多路径绕过丢包。',
