@@ -1,7 +1,8 @@
 /** Reads a student's file for the `grade` command: a script, or a scenario or link that holds one. */
 import { describeError } from '../formats/describe-error.ts'
-import { decodeText } from '../formats/encoding.ts'
+import { decodeLossily } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
+import { decodeScript } from '../formats/script-encoding.ts'
 import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
 import { readFragment } from '../session/share/link.ts'
@@ -67,13 +68,23 @@ export function submissionOf(path: string, bytes: Result<Uint8Array>): Submissio
       problem: 'This is a zip file. Add .zip to its name.',
       obstacle: 'unopened archive',
     }
-  const decoded = decodeText(bytes.value)
-  if (!decoded.ok) {
+  const text = decodeLossily(bytes.value)
+  if (text.includes('\0')) {
     const problem = 'The file is not readable text. Save it as plain text in UTF-8.'
     // A picture or a PDF is not meant to be text.
     return { path, problem, obstacle: hasScriptName(path) ? 'unreadable file' : undefined }
   }
-  if (decoded.value.trim() !== '') return { path, text: decoded.value }
+  // Invalid bytes matter only in code: a link is ASCII, and a report is not graded.
+  if ((isGivenAsScript(path) || holdsScript({ path, text })) && !holdsLink(text, path)) {
+    const script = decodeScript(bytes.value)
+    if (!script.ok)
+      return {
+        path,
+        problem: `The script cannot be read at ${describeError(script.error)}`,
+        obstacle: 'unreadable file',
+      }
+  }
+  if (text.trim() !== '') return { path, text }
   return { path, problem: 'The file is empty.', isEmpty: isGivenAsScript(path) }
 }
 

@@ -11,7 +11,7 @@ import { err, type FileKind, type InputError, type Result } from '../sim/core/re
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
 import { EARLIER_EDITIONS, readQuietly, readRules } from './editions.ts'
-import { decodeText } from './encoding.ts'
+import { decodeLossily, decodeText } from './encoding.ts'
 import { attempt, check, childOf, type Field, fieldNamed, Rejection, reject, rootField } from './field.ts'
 import { readWrittenIncident } from './incident.ts'
 import { parseJson } from './json.ts'
@@ -80,7 +80,7 @@ export function readActionInput(input: unknown, { params }: Scenario, { faults }
 
 /** Whether the start of a file shows that it holds results, which may be longer than other files. */
 export function startsLikeResults(start: Uint8Array): boolean {
-  return new TextDecoder().decode(start.subarray(0, MAX_PLAN_SIZE)).includes('}\n{"plan":"')
+  return decodeLossily(start.subarray(0, MAX_PLAN_SIZE)).includes('}\n{"plan":"')
 }
 
 /** Returns the input's text, or null if it is already parsed. */

@@ -41,7 +41,7 @@ test('a file that is dropped just before the page listens for drops is opened', 
   await expect(page.locator('.graph-node')).toHaveCount(7)
 })
 
-test('a wrong lesson names its question and keeps the run, and one in Windows-1252 opens', async ({
+test('a wrong lesson names its question and keeps the run, and one in Windows-1252 its line', async ({
   page,
 }) => {
   await openPage(page)
@@ -51,8 +51,7 @@ test('a wrong lesson names its question and keeps the run, and one in Windows-12
   await expect(page.getByRole('alert')).toContainText('In question 3, form.right: There is no answer “2”.')
   expect(await call(page, 'digest')).toBe(digest)
   await drop(page, sample('l-latin1'))
-  await expect(page.locator('.lesson-head')).toContainText('Ein Tod - Größe')
-  await expect(page.getByRole('alert')).toHaveCount(0)
+  await expect(page.getByRole('alert')).toContainText(/Line 3, column 25: .* choose UTF-8/)
   await drop(page, JSON.stringify({ ...release.lesson, author: 'A' }))
   await expect(page.locator('.lesson-head')).toContainText('A death')
   await expect(page.getByRole('alert')).toContainText('“author”, so it was ignored')

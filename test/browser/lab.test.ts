@@ -160,6 +160,21 @@ test('a .js file opens in the editor, and its numbers are shown as it stores the
   expect(readFileSync(await file.path(), 'utf8')).toBe(submission('seconds'))
 })
 
+test('a .js file in a code page opens, unless that is outside its comments', async ({ page }) => {
+  await openPage(page)
+  await button(page, 'Share').click()
+  const open = (line: string) =>
+    page.locator('dialog[open] input[type=file]').setInputFiles({
+      name: 'mine.js',
+      mimeType: 'text/javascript',
+      buffer: Buffer.from(`let memberList = []\n${line}`, 'latin1'),
+    })
+  await open('let unit = "Größe"')
+  await expect(page.getByRole('alert').first()).toContainText(/Line 2, column 15: .* choose UTF-8/)
+  await open('// Größe')
+  await expect(page.locator('.cm-content')).toContainText('// Gr\ufffd\ufffde')
+})
+
 test('a stored protocol keeps its kind of number until the user or a file changes it', async ({ page }) => {
   const scenario = { protocol: 'own', nodes: 3, code: { text: STARTER_SCRIPT, declares: {} } }
   await openPage(page, `/${writeLink('run', JSON.stringify({ scenario }))}`)

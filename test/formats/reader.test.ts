@@ -33,29 +33,29 @@ describe('encodings', () => {
   test.each([
     ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${text}`)],
     ['UTF-16 as PowerShell writes it', Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
-    ['UTF-16 without a mark', Buffer.from(text, 'utf16le')],
     ['big-endian UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
-    ['big-endian UTF-16 without a mark', Buffer.from(text, 'utf16le').swap16()],
-    ['Windows-1252', Buffer.from(text.replace('–', '\x96'), 'latin1')],
   ])('%s is read', (_, bytes) => {
     expect(contentOf(bytes)).toMatchObject({ lesson: { ...LESSON, title: 'Ein Tod – Größe' } })
   })
 
   test.each([
-    ['故障检测', [0xb9, 0xca, 0xd5, 0xcf, 0xbc, 0xec, 0xb2, 0xe2]],
-    ['Größe', [0x47, 0x72, 0xf6, 0xdf, 0x65]],
-    ['AÇÃO', [0x41, 0xc7, 0xc3, 0x4f]],
-    ['“5 €”', [0x93, 0x35, 0x20, 0x80, 0x94]],
-  ])('GBK and Windows-1252 are told apart: %s', (title, bytes) => {
-    expect(contentOf(titled(...bytes))).toMatchObject({ lesson: { title } })
+    ['GBK', 13, [0xb9, 0xca, 0xd5, 0xcf, 0xbc, 0xec, 0xb2, 0xe2]],
+    ['Windows-1252', 15, [0x47, 0x72, 0xf6, 0xdf, 0x65]],
+    ['Windows-1251', 13, [0xee, 0xf2, 0xea, 0xe0, 0xe7]],
+    ['Windows-1250', 13, [0xa3, 0xf3, 0x64, 0x9f]],
+    ['UTF-8 with a stray byte', 15, [...Buffer.from('öß'), 0xe4]],
+  ])('%s is rejected, not garbled', (_, column, bytes) => {
+    expect(errorOf(titled(...bytes))).toBe(
+      `Line 3, column ${column}: This character is not in UTF-8. Save the file again, and choose UTF-8 as the encoding in your editor’s Save As dialog.`,
+    )
   })
 
-  test('other bytes are rejected, not garbled', () => {
-    const cannotBeRead = 'This character cannot be read. Save the file as UTF-8.'
-    expect(errorOf(titled(0xee, 0xf2, 0xea, 0xe0, 0xe7)), 'Windows-1251').toBe(
-      `Line 3, column 13: ${cannotBeRead}`,
-    )
-    expect(errorOf(titled(...Buffer.from('öß'), 0xe4)), 'mixed').toBe(`Line 3, column 15: ${cannotBeRead}`)
+  test('a replacement character that the file really has is read', () => {
+    expect(contentOf(titled(...Buffer.from('a\ufffd')))).toMatchObject({ lesson: { title: 'a\ufffd' } })
+  })
+
+  test('a picture, UTF-16 without a mark and an empty file are rejected', () => {
+    expect(errorOf(Buffer.from(text, 'utf16le'))).toContain('not a text file')
     expect(errorOf(readFileSync(inProject('public/icon-192.png')))).toContain('not a text file')
     expect(errorOf(Buffer.from('\ufeff\r\n'))).toBe('The file is empty.')
   })

@@ -99,14 +99,12 @@ export function typeOut(rng: Rng, json: object): Buffer {
     return isList ? `[${body}]` : `{${body}}`
   }
   const text = write({ ...pick(rng, {}, { $schema: 'schema.json' }), ...json })
-  const utf16 = (): Buffer => Buffer.from(pick(rng, '', '\ufeff') + text, 'utf16le')
-  const ansi = (): Buffer => (/[\u0100-\uffff]/.test(text) ? utf16() : Buffer.from(text, 'latin1'))
+  const utf16 = (): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le')
   return pick(
     rng,
     () => Buffer.from(text),
     () => Buffer.from(`\ufeff${text}`),
     utf16,
     () => utf16().swap16(),
-    ansi,
   )()
 }

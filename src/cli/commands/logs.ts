@@ -4,6 +4,7 @@ import { createReadStream, statSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import { Command, Option } from 'commander'
+import { decodeLossily } from '../../formats/encoding.ts'
 import { describeDoubt, describeRefusal } from '../../interop/logs/describe.ts'
 import { COMMAND_LIMITS } from '../../interop/logs/errors.ts'
 import { diagnose } from '../../interop/logs/findings/findings.ts'
@@ -235,7 +236,7 @@ const SAVED_INCIDENT = /^\s*\{\s*(?:"version":\s*\d+,\s*)?"system":\s*"[\w-]+",\
 async function* unlessIncident(chunks: AsyncIterable<Uint8Array>, name: string): AsyncIterable<Uint8Array> {
   let isFirst = true
   for await (const chunk of chunks) {
-    if (isFirst && SAVED_INCIDENT.test(new TextDecoder().decode(chunk.subarray(0, 1000))))
+    if (isFirst && SAVED_INCIDENT.test(decodeLossily(chunk.subarray(0, 1000))))
       throw new CliError(
         `${name} is an incident, saved from logs. Drop it on the page to replay it, or give this command the logs themselves.`,
       )

@@ -2,7 +2,7 @@
 
 /** Chinese, Japanese and Korean names have no spaces, unless a platform joins the two parts with one. */
 const CJK = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u
-/** It includes the replacement character, because a sheet may be in a code page that we cannot name. */
+/** It includes the replacement character, which stands for a letter that was lost before the export. */
 const WORD = /[\p{L}\p{M}\p{N}\ufffd]+/gu
 const NON_ASCII = /[^a-z\d]+/gu
 

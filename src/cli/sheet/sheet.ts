@@ -1,6 +1,7 @@
-/** Reads a CSV file, and replaces cells in its bytes, so that the encoding, the quotes and the line endings stay. */
+/** Reads a CSV file, and replaces cells in place, so that the encoding, the quotes and the line endings stay. */
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { CsvError, type Options, parse } from 'csv-parse/sync'
-import { decodeText, unicodeEncodingOf } from '../../formats/encoding.ts'
+import { decodeText } from '../../formats/encoding.ts'
 import { CliError } from '../errors.ts'
 
 export interface Sheet {
@@ -25,12 +26,7 @@ const DIALECT: Options = {
 
 /** @throws a `CliError` that begins with the `source` if the file is not a table. */
 export function readSheet(file: Uint8Array, source: string): Sheet {
-  const decoded = decodeText(file)
-  const encoding = unicodeEncodingOf(file)
-  if (!decoded.ok && (decoded.error.code === 'not-text' || encoding !== 'utf-8'))
-    throw new CliError(`${source} is not a text file. Export the sheet as CSV.`)
-  // In a code page that we cannot name, the ids are still readable.
-  const text = decoded.ok ? decoded.value : new TextDecoder().decode(file)
+  const text = textOf(file, source)
   const delimiter = separatorOf(text)
   const [headings = [], ...rows] = parseRows(text, delimiter, source)
   if (headings.filter(Boolean).length < 2)
@@ -43,11 +39,20 @@ export function readSheet(file: Uint8Array, source: string): Sheet {
   return {
     headings,
     rows,
-    withCells(column, texts) {
-      const bytes = fromEncoding(file, encoding)
-      return toEncoding(replaceCells(bytes, delimiter, column, texts), encoding)
-    },
+    withCells: (column, texts) =>
+      encodedLike(file, replaceCells(Buffer.from(text), delimiter, column, texts)),
   }
+}
+
+function textOf(file: Uint8Array, source: string): string {
+  const decoded = decodeText(file)
+  if (decoded.ok) return decoded.value
+  const { code, values } = decoded.error
+  throw new CliError(
+    code === 'unknown-encoding'
+      ? `${source}: Line ${values.line} is not in UTF-8. Export the sheet again, or save it as "CSV UTF-8" in your spreadsheet.`
+      : `${source} is not a text file. Export the sheet as CSV in UTF-8.`,
+  )
 }
 
 /** The separator is the one that finds the most headings. */
@@ -94,14 +99,12 @@ function replaceCells(
   return Buffer.concat([...parts, bytes.subarray(copied)])
 }
 
-/** Converts UTF-16 to UTF-8. The code pages already have ASCII's separators, quotes and digits. */
-function fromEncoding(file: Uint8Array, encoding: string): Buffer {
-  if (encoding === 'utf-8') return Buffer.from(file)
-  return Buffer.from(new TextDecoder(encoding, { ignoreBOM: true }).decode(file))
-}
-
-function toEncoding(bytes: Buffer, encoding: string): Buffer {
-  if (encoding === 'utf-8') return bytes
-  const utf16 = Buffer.from(bytes.toString(), 'utf16le')
+/** Gives UTF-8 the encoding and the byte order mark of the `original`. */
+function encodedLike(original: Uint8Array, utf8: Buffer): Buffer {
+  const encoding = getBOMEncoding(original)
+  if (encoding === null) return utf8
+  const text = `\ufeff${utf8}`
+  if (encoding === 'utf-8') return Buffer.from(text)
+  const utf16 = Buffer.from(text, 'utf16le')
   return encoding === 'utf-16be' ? utf16.swap16() : utf16
 }

@@ -53,7 +53,8 @@ export const enFileErrors = ({
   return {
     'empty-file': () => 'The file is empty.',
     'not-text': () => 'This is not a text file. Save it as JSON in UTF-8.',
-    'unknown-encoding': () => 'This character cannot be read. Save the file as UTF-8.',
+    'unknown-encoding': () =>
+      'This character is not in UTF-8. Save the file again, and choose UTF-8 as the encoding in your editor’s Save As dialog.',
     'bad-syntax': ({ cause, found }) => SYNTAX[cause as SyntaxCause](quoted(found)),
     'too-deep': ({ maximum }) => `This is nested too deeply. The limit is ${figure(maximum)} levels.`,
     'too-many-values': () => 'The file has too many values to open.',

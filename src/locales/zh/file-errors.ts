@@ -59,7 +59,8 @@ export const zhFileErrors = ({
   return {
     'empty-file': () => '文件为空。',
     'not-text': () => '这不是文本文件。请保存为 UTF-8 编码的 JSON。',
-    'unknown-encoding': () => '无法识别此字符。请以 UTF-8 编码保存文件。',
+    'unknown-encoding': () =>
+      '此字符不是 UTF-8 编码。请在编辑器的“另存为”对话框中选择 UTF-8 编码，重新保存文件。',
     'bad-syntax': ({ cause, found }) => SYNTAX[cause as SyntaxCause](quoted(found)),
     'too-deep': ({ maximum }) => `嵌套过深：最多 ${figure(maximum)} 层。`,
     'too-many-values': () => '文件中的值过多，无法打开。',

@@ -6,10 +6,8 @@ import { share } from '../../support/sample.ts'
 const ENCODINGS: Record<string, (text: string) => Buffer> = {
   'UTF-8': (text) => Buffer.from(text),
   'UTF-8 with a BOM': (text) => Buffer.from(`\ufeff${text}`),
-  'UTF-16': (text) => Buffer.from(text, 'utf16le'),
   'UTF-16 with a BOM': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
   'big-endian UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
-  'Windows-1252': (text) => Buffer.from(text, 'latin1'),
 }
 
 const withMarks = (file: Uint8Array, column: number, marks: Record<number, string>): Buffer => {
@@ -42,12 +40,13 @@ test.each(Object.entries(ENCODINGS))('in %s, only the marks change', (_, encode)
 })
 
 test.each([
-  ['GBK', '\xcd\xf5\xb7\xbc', '王芳'],
-  ['a code page that is not known', '\xc8\xe2\xe0\xed', '\ufffd'.repeat(4)],
-])('a name in %s keeps its bytes', (_, bytes, name) => {
-  const sheet = (mark: string): Buffer => Buffer.from(`Name,ID,Lab\n${bytes},1,${mark}\n`, 'latin1')
-  expect(readSheet(sheet(''), 'a.csv').rows).toEqual([[name, '1', '']])
-  expect(withMarks(sheet(''), 2, { 0: '9' })).toEqual(sheet('9'))
+  ['GBK', '\xcd\xf5\xb7\xbc'],
+  ['Windows-1251', '\xc8\xe2\xe0\xed'],
+  ['Windows-1252', 'Zo\xeb'],
+])('a sheet in %s is refused, so that no name is garbled', (_, name) => {
+  expect(() => readSheet(Buffer.from(`Name,ID,Lab\r\nAda,1,\r\n${name},2,\r\n`, 'latin1'), 'a.csv')).toThrow(
+    'a.csv: Line 3 is not in UTF-8. Export the sheet again, or save it as "CSV UTF-8" in your spreadsheet.',
+  )
 })
 
 test('a row that ends early is extended to its mark', () => {
@@ -58,10 +57,10 @@ test('a row that ends early is extended to its mark', () => {
 
 test('any quoted cells come out as they went in', async () => {
   const cell = fc.string({
-    unit: fc.constantFrom('a', 'é', '王', '😀', '"', ',', ';', '\t', '\r', '\n', '\x1b'),
+    unit: fc.constantFrom('a', 'é', '王', '😀', '\ufffd', '"', ',', ';', '\t', '\r', '\n', '\x1b'),
   })
   const quoted = cell.map((text) => `"${text.replaceAll('"', '""')}"`)
-  const encodings = fc.constantFrom(...Object.values(ENCODINGS).slice(0, -1))
+  const encodings = fc.constantFrom(...Object.values(ENCODINGS))
   const check = fc.property(quoted, quoted, quoted, encodings, (before, old, after, encode) => {
     const sheet = (mark: string): Buffer =>
       encode(`a,b,c\n${before},${old},${after}\n${after},${mark},${before}`)

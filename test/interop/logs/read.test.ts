@@ -49,9 +49,13 @@ describe.each(sampleNames)('%s', (name) => {
     expect(beliefsIn(await logsOf(change(sample(name))))).toEqual(expectedOf(name))
   })
 
-  test('gives its events gzipped and as UTF-16', async () => {
+  test('gives its events gzipped, as UTF-16 and with a code page’s bytes', async () => {
     const utf16 = Buffer.from(`\ufeff${crlf(sample(name))}`, 'utf16le')
-    for (const bytes of [gzipSync(sample(name)), utf16, Buffer.from(utf16).swap16()])
+    const legacy = Buffer.concat([
+      Buffer.from(sample(name)),
+      Buffer.from('\nGr\xf6\xdfe \xb9\xca\xd5\xcf\n', 'latin1'),
+    ])
+    for (const bytes of [gzipSync(sample(name)), utf16, Buffer.from(utf16).swap16(), legacy])
       expect(beliefsIn((await readLogs([bytesFile(bytes)])).value)).toEqual(expectedOf(name))
   })
 })

@@ -1,7 +1,7 @@
 /** Opens a file of any kind where it belongs: a run, a script or logs in the playground, a lesson, or an experiment. */
 import { blocksInCell, TRIALS_PER_BLOCK, withoutMixedSeeds } from '../../../experiments/sweep/block.ts'
 import { editionOf } from '../../../experiments/sweep/table.ts'
-import { decodeText } from '../../../formats/encoding.ts'
+import { decodeLossily } from '../../../formats/encoding.ts'
 import {
   ALL_KINDS,
   type Content,
@@ -22,7 +22,7 @@ import { CUSTOM_LESSON } from '../../lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
 import type { Page } from '../../page.ts'
 import { showSaved } from '../logs/imported-logs.ts'
-import { isLogFile } from '../logs/log-request.ts'
+import { isLogFile } from '../logs/log-file.ts'
 import { openInEditor } from '../script/open-lab.ts'
 
 /** Lessons and plans live in the address, as if they came from a link. */
@@ -58,7 +58,7 @@ export async function openAnyFiles(page: Page, files: readonly File[]): Promise<
 
 async function isScriptFile(file: File): Promise<boolean> {
   const bytes = await readBytes(file.slice(0, MAX_SCRIPT_LENGTH))
-  const head = bytes.ok ? new TextDecoder().decode(bytes.value).replace(/\0|^\ufffd+/g, '') : ''
+  const head = bytes.ok ? decodeLossily(bytes.value) : ''
   // A scenario opens as one under any name.
   return looksLikeScript(head) || (hasScriptName(file.name) && !/^\s*\{\s*"/m.test(head))
 }
@@ -74,16 +74,21 @@ async function openScriptFile(page: Page, file: File): Promise<void> {
 
 async function readScript(file: File): Promise<Result<string>> {
   const bytes = await readBytes(file)
-  const decoded = bytes.ok ? decodeText(new Uint8Array(bytes.value)) : bytes
+  if (!bytes.ok) return bytes
+  const { decodeScript } = await loadWithRetry(() => import('../../../formats/script-encoding.ts'))
+  const decoded = decodeScript(bytes.value)
   if (!decoded.ok) return decoded
   const text = withUnixLineEndings(decoded.value)
   return text.length > MAX_SCRIPT_LENGTH ? err('too-long', { maximum: MAX_SCRIPT_LENGTH }) : ok(text)
 }
 
-async function readBytes(file: Blob): Promise<Result<ArrayBuffer>> {
+async function readBytes(file: Blob): Promise<Result<Uint8Array>> {
   if (file.size > MAX_FILE_BYTES) return TOO_LONG
   // A dropped folder cannot be read.
-  return file.arrayBuffer().then(ok, () => err('not-text'))
+  return file.arrayBuffer().then(
+    (buffer) => ok(new Uint8Array(buffer)),
+    () => err('not-text'),
+  )
 }
 
 async function open(page: Page, content: Content): Promise<Result<unknown>> {

@@ -1,4 +1,5 @@
 /** Streams the lines of a file that may be gzipped, coloured, or saved as UTF-16, without holding its text. */
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
@@ -175,11 +176,9 @@ const ARCHIVE = /^(?:PK\x03\x04|[\s\S]{257}ustar|\(\xb5\/\xfd|\xfd7zXZ|BZh\d1AY|
 /** Names and times are ASCII, so a log in a legacy encoding is read as UTF-8 too. */
 function decoderFor(bytes: Uint8Array, file: string): InstanceType<typeof TextDecoder> {
   const header = bytes.subarray(0, SNIFFED_BYTES)
-  const [a, b, c, d] = header
   if (ARCHIVE.test(String.fromCharCode(...header))) throw new LogError({ code: 'archive', file })
-  if ((a === 0xff && b === 0xfe) || (a && b === 0 && c && d === 0)) return new TextDecoder('utf-16le')
-  if ((a === 0xfe && b === 0xff) || (a === 0 && b && c === 0 && d)) return new TextDecoder('utf-16be')
+  const encoding = getBOMEncoding(header)
   const controls = header.filter((byte) => (byte > 0 && byte < 9) || (byte > 13 && byte < 27))
-  if (controls.length > header.length / 25) throw new LogError({ code: 'not-text', file })
-  return new TextDecoder()
+  if (!encoding && controls.length > header.length / 25) throw new LogError({ code: 'not-text', file })
+  return new TextDecoder(encoding ?? 'utf-8')
 }

@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../../scripts/project.mjs'
-import { isLogFile, isLogText } from '../../../../src/app/playground/logs/log-request.ts'
+import { isLogFile } from '../../../../src/app/playground/logs/log-file.ts'
+import { isLogText } from '../../../../src/app/playground/logs/log-request.ts'
 
 const LINE = '2025/03/04 09:00:02 [INFO] serf: EventMemberJoin: a 10.0.0.1\n'
 
