@@ -33,13 +33,13 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   // A plan's protocol axis gives each protocol the settings of the playground's menu.
   experiments: ['sim/invariants', ...MODEL, 'migrations', 'session', 'sim/engine', 'sim/script'],
   // The reader of files, which the page, the command and the library share.
-  formats: [...MODEL, 'migrations', 'session', 'experiments', 'locales', 'jsonc-parser'],
+  formats: [...MODEL, 'migrations', 'session', 'experiments', 'locales', 'jsonc-parser', '@exodus', 'acorn'],
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
   // The page reads configuration files too, so this part may not use Node.
   'interop/config': ['formats', 'sim/core', 'sim/engine', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
   // And logs.
-  'interop/logs': ['sim/core', 'sim/trace', 'sim/engine', 'locales'],
+  'interop/logs': ['sim/core', 'sim/trace', 'sim/engine', 'locales', '@exodus'],
   cli: [
     'sim/core',
     'sim/protocols',
@@ -58,9 +58,10 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'locales',
     'node:',
     'commander',
+    '@exodus',
+    '@zip.js',
     'csv-parse',
     'html-to-text',
-    'fflate',
     'tinyglobby',
     'tinypool',
     'yaml',

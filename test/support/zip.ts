@@ -10,6 +10,16 @@ export function zipOf(files: Files, level: 0 | 6 = 6): Buffer {
   return Buffer.from(zipSync(Object.fromEntries(entries), { level }))
 }
 
+/** Returns a zip file whose names have one byte for each character, and no UTF-8 flag. */
+export function withRawNames(files: Files): Buffer {
+  const names = Object.keys(files)
+  const placeholders = names.map((name, index) => `${index}`.padEnd(name.length, '~'))
+  const zip = zipOf(Object.fromEntries(names.map((name, index) => [placeholders[index], files[name]])))
+  for (const [index, placeholder] of placeholders.entries())
+    while (zip.includes(placeholder)) zip.write(names[index], zip.indexOf(placeholder), 'latin1')
+  return zip
+}
+
 /** Where each field is in a header of the central directory. */
 const FIELDS = {
   flags: [8, 2],

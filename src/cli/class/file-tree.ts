@@ -1,4 +1,5 @@
 /** Shows a folder on disk and the inside of a zip file as the same kind of tree. Nothing is written to disk. */
+import { isUtf8 } from 'node:buffer'
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, join, resolve, sep } from 'node:path'
 import { CliError, reasonOf } from '../errors.ts'
@@ -10,6 +11,8 @@ interface Place {
   readonly name: string
   /** It goes on through a zip file as through a folder. */
   readonly path: string
+  /** Whether the name is in a code page, and so may show as other characters than its author wrote. */
+  readonly hasLegacyName?: boolean
 }
 
 export interface FileNode extends Place {
@@ -17,7 +20,7 @@ export interface FileNode extends Place {
   /** How many zip files it is in. */
   readonly depth: number
   /** @throws a `CliError` */
-  read(): Uint8Array
+  read(): Promise<Uint8Array>
 }
 
 export interface FolderNode extends Place {
@@ -67,7 +70,7 @@ export function treeAt(path: string): TreeNode {
 
 /** The `location` is bytes, because unpacking can leave names that are not UTF-8. */
 function diskFile(place: Place, location: Buffer): FileNode {
-  const read = (): Uint8Array => {
+  const read = async (): Promise<Uint8Array> => {
     try {
       return readFileSync(location)
     } catch (error) {
@@ -89,7 +92,7 @@ function diskFolder(place: Place, location: Buffer, ancestors: readonly string[]
   // A symbolic link may lead back up.
   if (ancestors.includes(realPath)) return { ...place, children: [] }
   const children = names.flatMap((bytes): TreeNode | [] => {
-    const child = placeIn(place, decodeFileName(bytes))
+    const child = placeIn(place, decodeFileName(bytes), !isUtf8(bytes))
     if (CLUTTER.test(child.name)) return { ...child, children: [] }
     const childLocation = Buffer.concat([location, Buffer.from(sep), bytes])
     const stats = existsSync(childLocation) ? statSync(childLocation) : null
@@ -101,12 +104,12 @@ function diskFolder(place: Place, location: Buffer, ancestors: readonly string[]
 }
 
 /** @throws a `CliError` if the zip file cannot be read, or is past a limit. */
-export function openZip(file: FileNode, maxBytes: number): FolderNode {
+export async function openZip(file: FileNode, maxBytes: number): Promise<FolderNode> {
   if (file.depth >= MAX_ZIP_DEPTH)
     throw new CliError(`The zip files are nested deeper than the limit of ${MAX_ZIP_DEPTH}.`)
   if (file.size > maxBytes)
     throw new CliError(`The zip file is larger than the limit of ${describeSize(maxBytes)}.`)
-  const entries = readZip(file.read()).map((entry) => ({
+  const entries = (await readZip(await file.read())).map((entry) => ({
     entry,
     parts: entry.name.split('/').filter((part) => !['', '.', '..'].includes(part)),
   }))
@@ -128,14 +131,22 @@ function zipFolder(place: Place, entries: readonly RelativeEntry[], depth: numbe
     const [name, ...rest] = parts
     if (name === undefined) continue
     if (rest.length === 0 && !entry.name.endsWith('/')) {
-      children.push({ ...placeIn(place, name), size: entry.size, depth, read: entry.read })
+      children.push({
+        ...placeIn(place, name, entry.hasLegacyName),
+        size: entry.size,
+        depth,
+        read: entry.read,
+      })
       continue
     }
     const inside = folders.get(name) ?? []
     if (!CLUTTER.test(name)) inside.push({ entry, parts: rest })
     folders.set(name, inside)
   }
-  for (const [name, inside] of folders) children.push(zipFolder(placeIn(place, name), inside, depth))
+  for (const [name, inside] of folders) {
+    const isLegacy = inside.every(({ entry }) => entry.hasLegacyName)
+    children.push(zipFolder(placeIn(place, name, isLegacy), inside, depth))
+  }
   return { ...place, children: sorted(children) }
 }
 
@@ -143,8 +154,8 @@ export function describeSize(bytes: number): string {
   return `${(bytes / MEGABYTE).toLocaleString('en')} MB`
 }
 
-function placeIn(folder: Place, name: string): Place {
-  return { name, path: join(folder.path, name) }
+function placeIn(folder: Place, name: string, isInCodePage: boolean): Place {
+  return { name, path: join(folder.path, name), hasLegacyName: isInCodePage && /\P{ASCII}/u.test(name) }
 }
 
 function sorted(nodes: TreeNode[]): TreeNode[] {

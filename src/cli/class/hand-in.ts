@@ -14,6 +14,7 @@ import {
   ReadError,
   type TreeNode,
 } from './file-tree.ts'
+import { someInTurn } from './in-turn.ts'
 import { QUOTED_CODE, withPastedScript } from './online-text.ts'
 import { BLACKBOARD_RECEIPT } from './platforms.ts'
 
@@ -62,16 +63,16 @@ interface Usage {
 }
 
 /** Returns a student's scripts. If there is none, returns one submission with the cause, so that nobody is overlooked. */
-export function submissionsIn(
+export async function submissionsIn(
   nodes: readonly TreeNode[],
   onSkip: OnSkip = () => {},
-): { readonly rows: FoundSubmission[]; readonly unread: Submission[]; readonly otherWork?: string } {
+): Promise<{ readonly rows: FoundSubmission[]; readonly unread: Submission[]; readonly otherWork?: string }> {
   const found = noFindings()
   const files = nodes.flatMap(filesIn)
-  for (const file of files) if (!isZip(file)) addFile(file, found)
+  for (const file of files) if (!isZip(file)) await addFile(file, found)
   const unzipped = found.scripts.filter((script) => isNotTest(script) && !script.isPasted)
   const usage = { bytes: 0, files: 0, scripts: 0 }
-  for (const zip of files.filter(isZip)) addZip(zip, found, usage)
+  for (const zip of files.filter(isZip)) await addZip(zip, found, usage)
 
   const { problems, others, unread } = found
   const scripts = found.scripts.some(isNotTest) ? found.scripts.filter(isNotTest) : found.scripts
@@ -89,25 +90,28 @@ export function submissionsIn(
   }
 }
 
-export function cannotBeOpened(node: TreeNode): boolean {
-  return submissionsIn([node]).unread.length > 0
+export async function cannotBeOpened(node: TreeNode): Promise<boolean> {
+  return (await submissionsIn([node])).unread.length > 0
 }
 
 /** Whether a file is meant as a script, unlike a report that was handed in with it. */
-export function isScript(file: FileNode): boolean {
-  return isScriptGiven(file, () => readSubmission(file))
+export async function isScript(file: FileNode): Promise<boolean> {
+  return isScriptByName(file) ?? holdsScript(await readSubmission(file))
 }
 
-function isScriptGiven(file: FileNode, submission: () => Submission): boolean {
+/** Returns null if only the contents can tell. */
+function isScriptByName(file: FileNode): boolean | null {
   if (CONFIG_SCRIPT.test(file.name)) return false
-  return (hasScriptName(file.name) && isNotTest(file)) || holdsScript(submission())
+  return hasScriptName(file.name) && isNotTest(file) ? true : null
 }
 
 /** Gives the benefit of the doubt to zip files inside it, and to more data than a student's zip files may hold. */
-export function mayHoldScript(node: TreeNode): boolean {
+export async function mayHoldScript(node: TreeNode): Promise<boolean> {
   const files = filesIn(node)
   return (
-    (files.length > 1 && totalSize(files) > MAX_UNPACKED_BYTES) || files.some(isZip) || files.some(isScript)
+    (files.length > 1 && totalSize(files) > MAX_UNPACKED_BYTES) ||
+    files.some(isZip) ||
+    someInTurn(files, isScript)
   )
 }
 
@@ -123,9 +127,9 @@ function noFindings(): Findings {
   return { scripts: [], problems: [], others: [], documents: [], unread: [] }
 }
 
-function readSubmission({ path, size, read }: FileNode): Submission {
+async function readSubmission({ path, size, read }: FileNode): Promise<Submission> {
   try {
-    return withPastedScript(submissionOf(path, size > MAX_FILE_BYTES ? TOO_LONG : ok(read())))
+    return withPastedScript(submissionOf(path, size > MAX_FILE_BYTES ? TOO_LONG : ok(await read())))
   } catch (error) {
     return unreadFile(path, error)
   }
@@ -137,9 +141,9 @@ export function unreadFile(path: string, error: unknown): Submission {
 }
 
 /** Returns whether the file is a script. */
-function addFile(file: FileNode, found: Findings): boolean {
-  const submission = readSubmission(file)
-  const isFound = isScriptGiven(file, () => submission)
+async function addFile(file: FileNode, found: Findings): Promise<boolean> {
+  const submission = await readSubmission(file)
+  const isFound = isScriptByName(file) ?? holdsScript(submission)
   if (submission.obstacle) found.unread.push(submission)
   if (isFound) found.scripts.push(submission)
   else if (submission.obstacle) found.problems.push(submission)
@@ -155,10 +159,10 @@ function mayHoldWork({ name }: FileNode, { text = '' }: Submission): boolean {
 }
 
 /** A zip file that is past a limit counts for nothing, so that the result does not depend on the order of its files. */
-function addZip(zip: FileNode, found: Findings, usage: Usage): void {
+async function addZip(zip: FileNode, found: Findings, usage: Usage): Promise<void> {
   const inside = noFindings()
   try {
-    unpack(zip, inside, usage)
+    await unpack(zip, inside, usage)
   } catch (error) {
     const submission = unreadFile(zip.path, error)
     found.problems.push(submission)
@@ -175,15 +179,15 @@ function addZip(zip: FileNode, found: Findings, usage: Usage): void {
   found.unread.push(...inside.unread)
 }
 
-function unpack(zip: FileNode, found: Findings, usage: Usage): void {
+async function unpack(zip: FileNode, found: Findings, usage: Usage): Promise<void> {
   checkUsage(usage)
-  const files = filesIn(openZip(zip, MAX_STUDENT_ZIP_BYTES))
+  const files = filesIn(await openZip(zip, MAX_STUDENT_ZIP_BYTES))
   usage.files += files.length
   usage.bytes += totalSize(files)
   checkUsage(usage)
   for (const file of files) {
-    if (isZip(file)) addZip(file, found, usage)
-    else if (addFile(file, found)) usage.scripts++
+    if (isZip(file)) await addZip(file, found, usage)
+    else if (await addFile(file, found)) usage.scripts++
     checkUsage(usage)
   }
 }

@@ -36,6 +36,7 @@ import {
   NOT_A_SCRIPT,
   unreadFile,
 } from './hand-in.ts'
+import { filterInTurn, mapInTurn, someInTurn } from './in-turn.ts'
 import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
 /** A file or folder, and whose it is. */
@@ -76,33 +77,35 @@ const ATTEMPT_NUMBER = /(?<!\d)\d\d?$/
  * Looks inside a folder or zip file that may be a class, one student's work, or a wrapper around either.
  * With a single script, it is taken for one student's unless it `isClass`.
  */
-export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[] {
+export async function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Promise<Item[]> {
   const whole = wholeItem(node)
   let folder: FolderNode
   try {
-    folder = open(node)
+    folder = await open(node)
   } catch (error) {
     return [{ ...whole, unread: unreadFile(node.path, error) }]
   }
-  if (isProject(folder)) return [whole]
-  const items = itemsOfClass(folder, onNote)
+  if (await isProject(folder)) return [whole]
+  const items = await itemsOfClass(folder, onNote)
   const owned = items.filter(({ owner }) => owner)
   const owner = owned[0]?.owner
   if (!owner) return isClass && items.some(({ author }) => author) ? items : [whole]
   if (countOwners(items) > 1 || owner.isCertain) return items
   if (!owned.every(({ node }) => isContainer(node))) {
     // An archive that cannot be opened may hold another student's script.
-    const hasRival = items.some(
-      ({ node, author }) => author && author.key !== owner.key && isArchive(node) && !contentsOf(node),
+    const hasRival = await someInTurn(
+      items,
+      async ({ node, author }) =>
+        author !== undefined && author.key !== owner.key && isArchive(node) && !(await contentsOf(node)),
     )
     return owner.platform || isClass || hasRival || hasSeveralStudents(items) ? items : [whole]
   }
   // The only folder or zip file is a wrapper, unless Canvas named it after its one student.
-  const inner = owned.flatMap(({ node }) => itemsOf(node, onNote))
+  const inner = (await mapInTurn(owned, ({ node }) => itemsOf(node, onNote))).flat()
   const isWrapper = countOwners(inner) > 1
   if (owner.platform && !isWrapper) return items
   const others = items.filter(({ owner }) => !owner)
-  return [...(isWrapper ? others.map(withoutAuthor) : others), ...inner]
+  return [...(isWrapper ? await mapInTurn(others, withoutAuthor) : others), ...inner]
 }
 
 export function hasSeveralStudents(items: readonly Item[]): boolean {
@@ -141,32 +144,32 @@ function spacedWords(name: string): string {
   return ` ${words.join(' ')} `
 }
 
-function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): Item[] {
+async function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): Promise<Item[]> {
   const children = visibleChildren(folder)
-  const identities = identitiesIn(children)
+  const identities = await identitiesIn(children)
   const unnamed = children.filter(({ name }) => !identities.has(name))
-  const work = unnamed.filter(hasScript)
+  const work = await filterInTurn(unnamed, hasScript)
   const hasUnzippedWork = work.some((node) => !isZip(node))
   const generic = genericAmong(
     children,
     children.filter((node) => identities.has(node.name) || work.includes(node)),
   )
   const extras = generic.filter((node) => !work.includes(node) || (isZip(node) && hasUnzippedWork))
-  const sections = isSection || identities.size > 0 ? [] : sectionsAmong(children, work, generic)
+  const sections = isSection || identities.size > 0 ? [] : await sectionsAmong(children, work, generic)
   const hasSections = sections.length > 0
   if (hasSections)
     onNote(`Took the folders in ${folder.path} for sections, and each folder in those for a student.`)
-  const sources = work.filter((node) => isSourceOf(node, work))
+  const sources = await filterInTurn(work, (node) => isSourceOf(node, work))
   // Several such zip files are students' own, beside the files that they were given to start from.
   const source = sources.length === 1 ? sources[0] : undefined
   const areScriptsLoose =
     hasUnzippedWork && work.filter(isContainer).every((node) => node === source || extras.includes(node))
 
-  const items = children.flatMap((node): Item | Item[] => {
+  const itemsOfChild = async (node: TreeNode): Promise<Item | Item[]> => {
     const owner = ownerOf(node, identities.get(node.name))
     if (owner) return { node, owner }
-    const inside = contentsOf(node)
-    if (inside && (sections.includes(node) || holdsStudents(inside) || isLateSection(node)))
+    const inside = await contentsOf(node)
+    if (inside && (sections.includes(node) || (await holdsStudents(inside)) || (await isLateSection(node))))
       return itemsOfClass(inside, onNote, true)
     if (inside && node === source) return itemsOfClass(unwrapped(inside), onNote, true)
     const hasGenericName = generic.includes(node) && !hasScriptName(node.name)
@@ -178,15 +181,18 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
     const isStudents = !isDocument || (!hasSections && !TEACHERS_FILE.test(node.name))
     const skipReason = isDocument ? NOT_A_SCRIPT : 'it has no script.'
     return { node, owner: null, author: isStudents ? namesake : undefined, skipReason }
-  })
+  }
+  const items = (await mapInTurn(children, itemsOfChild)).flat()
   // A platform names every student's file.
   const isNamed = items.some(({ owner }) => owner?.platform)
-  return isNamed ? items.map((item) => (children.includes(item.node) ? withoutAuthor(item) : item)) : items
+  return isNamed
+    ? mapInTurn(items, async (item) => (children.includes(item.node) ? withoutAuthor(item) : item))
+    : items
 }
 
-function withoutAuthor(item: Item): Item {
+async function withoutAuthor(item: Item): Promise<Item> {
   const { node } = item
-  const mayHoldWork = isFolderNode(node) || isArchive(node) || cannotBeOpened(node)
+  const mayHoldWork = isFolderNode(node) || isArchive(node) || (await cannotBeOpened(node))
   return mayHoldWork ? item : { ...item, author: undefined }
 }
 
@@ -201,30 +207,31 @@ function isArchiveOrPictures(node: TreeNode): boolean {
 }
 
 /** Returns the sections of a class, if it has any. A handout with a script may lie beside them. */
-function sectionsAmong(
+async function sectionsAmong(
   nodes: readonly TreeNode[],
   work: readonly TreeNode[],
   generic: readonly TreeNode[],
-): TreeNode[] {
+): Promise<TreeNode[]> {
   const withGenericWork = nodes.filter((node) => work.includes(node) || !generic.includes(node))
   const withoutGeneric = nodes.filter((node) => !generic.includes(node))
-  const divided = [withGenericWork, withoutGeneric].find(isDividedIntoSections) ?? []
-  return divided.filter((node) => work.includes(node))
+  for (const candidates of [withGenericWork, withoutGeneric])
+    if (await isDividedIntoSections(candidates)) return candidates.filter((node) => work.includes(node))
+  return []
 }
 
 /**
  * Whether the layout is like `A/ada/`, `A/bob/` and `B/cy/`: the folders keep their scripts in further folders, at least
  * half of them in several, and those all have different names, unlike `src` or `part1` and `part2`.
  */
-export function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
+export async function isDividedIntoSections(nodes: readonly TreeNode[]): Promise<boolean> {
   const isWork = (node: TreeNode): boolean => isZip(node) || hasScriptName(node.name)
   const sections: string[][] = []
   let hasDownload = false
   for (const node of nodes.filter(isContainer)) {
-    const inside = contentsOf(node)
+    const inside = await contentsOf(node)
     if (!inside) continue
     if (hasProjectFile(inside)) return false
-    hasDownload ||= holdsStudents(inside)
+    hasDownload ||= await holdsStudents(inside)
     const children = visibleChildren(inside)
     if (children.some(isWork)) return false
     const students = children.filter((child) => filesIn(child).some(isWork))
@@ -244,25 +251,25 @@ export function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
 }
 
 /** Whether it is a folder or zip file such as `late`, with work that is named after people. */
-export function isLateSection(node: TreeNode): boolean {
-  const inside = namesLateWork(node.name) ? contentsOf(node) : null
+export async function isLateSection(node: TreeNode): Promise<boolean> {
+  const inside = namesLateWork(node.name) ? await contentsOf(node) : null
   return inside !== null && visibleChildren(inside).some(({ name }) => mayNamePerson(stemOf(name)))
 }
 
 /** Whether a folder is a download or holds one: it has students that a platform named, or several clones. */
-function holdsStudents(folder: FolderNode | null): boolean {
+async function holdsStudents(folder: FolderNode | null): Promise<boolean> {
   if (!folder) return false
   const children = visibleChildren(folder)
   if (children.some(({ name }) => identityIn(name) || name === GRADESCOPE_METADATA)) return true
-  const ids = new Set([...identitiesIn(children).values()].map(({ id }) => id))
+  const ids = new Set([...(await identitiesIn(children)).values()].map(({ id }) => id))
   const folders = children.filter(isFolderNode)
-  return ids.size > 1 || folders.filter(isClone).length > 1 || folders.some(holdsStudents)
+  return ids.size > 1 || folders.filter(isClone).length > 1 || someInTurn(folders, holdsStudents)
 }
 
 /** Whether it is the zip file that most of the other work in its folder was unpacked from. One name may be chance. */
-function isSourceOf(zip: TreeNode, work: readonly TreeNode[]): boolean {
+async function isSourceOf(zip: TreeNode, work: readonly TreeNode[]): Promise<boolean> {
   if (!isZip(zip)) return false
-  const names = new Set(unwrapped(open(zip)).children.map(({ name }) => name))
+  const names = new Set(unwrapped(await open(zip)).children.map(({ name }) => name))
   const others = work.filter(
     (node) => node !== zip && !(isFolderNode(node) && node.name === stemOf(zip.name)),
   )
@@ -284,36 +291,37 @@ function hasProjectFile({ children }: FolderNode): boolean {
 }
 
 /** A teacher may keep the class in a repository too, but that has several scripts, or zip files that are not backups. */
-function isProject(folder: FolderNode): boolean {
-  if (!hasProjectFile(folder) || holdsStudents(folder)) return false
+async function isProject(folder: FolderNode): Promise<boolean> {
+  if (!hasProjectFile(folder) || (await holdsStudents(folder))) return false
   const files = visibleChildren(folder)
     .filter(({ name }) => !PROJECT_FILE.test(name))
     .flatMap(filesIn)
-  const isBackup = (zip: TreeNode): boolean =>
+  const isBackup = async (zip: TreeNode): Promise<boolean> =>
     folder.children.includes(zip) &&
     genericWordIn(zip.name) !== undefined &&
-    !holdsStudents(contentsOf(zip)) &&
-    filesIn(folder).some(isScript)
+    !(await holdsStudents(await contentsOf(zip))) &&
+    someInTurn(filesIn(folder), isScript)
   const zips = files.filter(isZip)
   if (namesSeveralPeople(zips.map(({ name }) => name))) return false
-  return zips.every(isBackup) && files.filter(isScript).length <= 1
+  for (const zip of zips) if (!(await isBackup(zip))) return false
+  return (await filterInTurn(files, isScript)).length <= 1
 }
 
-function hasScript(node: TreeNode): boolean {
-  const contents = isContainer(node) ? contentsOf(node) : node
+async function hasScript(node: TreeNode): Promise<boolean> {
+  const contents = isContainer(node) ? await contentsOf(node) : node
   return contents !== null && mayHoldScript(contents)
 }
 
 /** @throws a `CliError` if it is not a zip file that can be read. */
-function open(node: TreeNode): FolderNode {
+async function open(node: TreeNode): Promise<FolderNode> {
   if (isFolderNode(node)) return node
   return openZip(node, node.depth === 0 ? MAX_DOWNLOAD_BYTES : MAX_STUDENT_ZIP_BYTES)
 }
 
 /** Returns null for a plain file, and for an unreadable zip file. */
-function contentsOf(node: TreeNode): FolderNode | null {
+async function contentsOf(node: TreeNode): Promise<FolderNode | null> {
   try {
-    return isContainer(node) ? open(node) : null
+    return isContainer(node) ? await open(node) : null
   } catch {
     return null
   }

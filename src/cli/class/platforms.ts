@@ -1,5 +1,6 @@
 /** Finds the student in the name that a learning platform gives to a file or folder of its download. */
 import { parse } from 'yaml'
+import { decodeLossily } from '../../formats/encoding.ts'
 import { canvasNamesIn } from './canvas.ts'
 import { isFolderNode, MEGABYTE, type TreeNode } from './file-tree.ts'
 
@@ -67,12 +68,12 @@ export function identityIn(name: string, isInGradescope = false): Identity | und
 }
 
 /** Returns the students of the files and folders in one folder, by the names of those. */
-export function identitiesIn(nodes: readonly TreeNode[]): Map<string, Identity> {
+export async function identitiesIn(nodes: readonly TreeNode[]): Promise<Map<string, Identity>> {
   const names = nodes.map(({ name }) => name)
   const metadata = nodes.find(({ name }) => name === GRADESCOPE_METADATA)
-  const submitters = submittersIn(textOf(metadata))
+  const submitters = submittersIn(await textOf(metadata))
   const parts = names.flatMap(blackboardPart)
-  const known = assignmentInReceipt(nodes)
+  const known = await assignmentInReceipt(nodes)
   const assignment = known ?? assignmentIn(parts)
   const prefixes = known === undefined ? sharedPrefixes(parts) : [known]
   const identities = new Map<string, Identity>()
@@ -100,10 +101,10 @@ function blackboardPart(name: string): string[] {
 }
 
 /** Both the assignment and a user name may have underscores, and the receipt tells where one ends. */
-function assignmentInReceipt(nodes: readonly TreeNode[]): string | undefined {
+async function assignmentInReceipt(nodes: readonly TreeNode[]): Promise<string | undefined> {
   const receipt = nodes.find(({ name }) => BLACKBOARD_RECEIPT.test(name))
   const [part] = blackboardPart(receipt?.name ?? '')
-  const user = /\(([^()]+)\)\s*$/.exec(textOf(receipt).split('\n', 1)[0] ?? '')?.[1]
+  const user = /\(([^()]+)\)\s*$/.exec((await textOf(receipt)).split('\n', 1)[0] ?? '')?.[1]
   return user && part?.endsWith(`_${user}`) ? part.slice(0, -user.length) : undefined
 }
 
@@ -141,10 +142,10 @@ function submittersIn(text: string): Map<string, Identity> {
 }
 
 /** Returns no text if the file is missing, too large or unreadable. */
-function textOf(node: TreeNode | undefined): string {
+async function textOf(node: TreeNode | undefined): Promise<string> {
   if (!node || isFolderNode(node) || node.size > MAX_METADATA_BYTES) return ''
   try {
-    return new TextDecoder().decode(node.read())
+    return decodeLossily(await node.read())
   } catch {
     return ''
   }

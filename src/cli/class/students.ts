@@ -13,6 +13,7 @@ import { withoutNeedlessExtras } from './extras.ts'
 import { isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
 import { genericWordIn } from './generic-name.ts'
 import { cannotBeOpened, type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
+import { filterInTurn, mapInTurn } from './in-turn.ts'
 import {
   hasSeveralStudents,
   type Item,
@@ -71,9 +72,14 @@ interface HandIn {
 export async function findStudents(args: readonly string[], context: Context): Promise<Student[]> {
   const onNote: OnNote = (note) => context.stderr(`${showControls(note)}\n`)
   const onSkip: OnSkip = (path, reason) => onNote(`Skipped ${path}: ${reason}`)
-  const roots = rootsOf(args)
-  const found = withoutUnpackedCopies(itemsOfArguments(roots, onNote), onNote)
-  const items = withoutNeedlessExtras(found, roots)
+  const roots = await rootsOf(args)
+  const found = await withoutUnpackedCopies(await itemsOfArguments(roots, onNote), onNote)
+  const items = await withoutNeedlessExtras(found, roots)
+  const legacy = items.find((item) => rowOwnerOf(item) && item.node.hasLegacyName)
+  if (legacy)
+    onNote(
+      `Names that are not in UTF-8, such as ${legacy.node.path}, may be shown wrongly. The work is graded all the same. To correct them, unpack the work on the computer that zipped it, and grade that folder.`,
+    )
   const handIns = new Map<string, HandIn>()
   for (const [position, item] of items.entries()) {
     const { node, unread, skipReason = '' } = item
@@ -112,21 +118,21 @@ function rowOwnerOf({ owner, extraOwner, author }: Item): Owner | null {
 }
 
 /** Returns the arguments' trees, without repeats and without those that are graded as part of another's folder. */
-function rootsOf(args: readonly string[]): TreeNode[] {
+async function rootsOf(args: readonly string[]): Promise<TreeNode[]> {
   const roots = distinctPaths(expandPatterns(args)).map(treeAt)
   const prefixes = new Map(roots.map((root) => [root, prefixOf(root.path)]))
-  const covered = roots.filter(isFolderNode).flatMap((folder) => {
+  const covered: TreeNode[] = []
+  for (const folder of roots.filter(isFolderNode)) {
     const prefix = prefixOf(folder.path)
     const inside = roots.filter((root) => root !== folder && prefixes.get(root)?.startsWith(prefix))
-    if (inside.length === 0) return []
-    const items = itemsOf(folder, () => {}, true).filter(rowOwnerOf)
-    const rows = items.flatMap(({ node, owner }) => {
-      const { rows } = submissionsIn([node])
+    if (inside.length === 0) continue
+    for (const { node, owner } of (await itemsOf(folder, () => {}, true)).filter(rowOwnerOf)) {
+      const { rows } = await submissionsIn([node])
       // Several scripts in one folder may be several students', so an argument that names them stays.
-      return rows.length === 1 || owner?.platform ? rows : []
-    })
-    return inside.filter((root) => rows.some(({ path }) => isWithin(path, root.path)))
-  })
+      if (rows.length === 1 || owner?.platform)
+        covered.push(...inside.filter((root) => rows.some(({ path }) => isWithin(path, root.path))))
+    }
+  }
   return roots.filter((root) => !covered.includes(root))
 }
 
@@ -146,7 +152,7 @@ async function filesOf(
   }
   const unreadNamed = files.filter(({ obstacle }) => obstacle)
   if (toSearch.length === 0) return { submissions: files, unread: unreadNamed }
-  const { rows, unread, otherWork } = submissionsIn(toSearch, onSkip)
+  const { rows, unread, otherWork } = await submissionsIn(toSearch, onSkip)
   for (const found of rows) {
     const item = items.find(({ node }) => isWithin(found.path, node.path)) as OrderedItem
     files.push(fileOf(found, item))
@@ -168,43 +174,49 @@ async function readNamedFile(path: string, context: Context): Promise<FoundSubmi
   }
 }
 
-function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote): Item[] {
+async function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote): Promise<Item[]> {
   // A lone folder or zip file with a name like Canvas's may be the whole class.
-  const identities = identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
-  const found = roots.map((root): Argument => {
+  const identities = await identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
+  const found = await mapInTurn(roots, async (root): Promise<Argument> => {
     const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
     const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
     const items =
-      owner || !isContainer(root) ? [whole] : itemsOf(root, onNote, roots.length === 1 || isLateSection(root))
+      owner || !isContainer(root)
+        ? [whole]
+        : await itemsOf(root, onNote, roots.length === 1 || (await isLateSection(root)))
     return { root, owner: whole.owner, items }
   })
-  const isClass = classTestFor(found, onNote)
-  return found.flatMap((argument) => {
+  const isClass = await classTestFor(found, onNote)
+  const opened = await mapInTurn(found, async (argument) => {
     const { root, owner, items } = argument
     const isOpened =
       roots.length === 1 ||
       items.some(({ owner }) => owner?.platform) ||
       isClass(argument) ||
-      isLateSection(root)
+      (await isLateSection(root))
     if (!isOpened && isFolderNode(root) && isClone(root))
       return withoutNamedApart([{ node: root, owner }], root, roots)
     // In `class/*`, the argument names the student better than a folder inside it does.
     return withoutNamedApart(isOpened ? items : items.map((item) => ({ ...item, owner })), root, roots)
   })
+  return opened.flat()
 }
 
 /** Returns a test of whether an argument holds several students. In `class/*`, a folder among students' folders does not. */
-function classTestFor(all: readonly Argument[], onNote: OnNote): (argument: Argument) => boolean {
+async function classTestFor(
+  all: readonly Argument[],
+  onNote: OnNote,
+): Promise<(argument: Argument) => boolean> {
   if (all.length === 1) return () => true
   const roots = all.map(({ root }) => root)
-  const classes = new Set(all.filter(holdsSeveralPeople))
+  const classes = new Set(await filterInTurn(all, holdsSeveralPeople))
   const containers = all.filter(({ root }) => isContainer(root))
   for (const [parent, siblings] of groupBy(containers, ({ root }) => pathKey(dirname(root.path)))) {
     const nodes = siblings.map(({ root }) => root)
     const isNamed = roots.some(({ path }) => isWithin(parent, path))
     if (isNamed || nodes.length < 2 || !areAllFoldersBeside(nodes)) continue
-    const hasSubfolders = isDividedIntoSections(nodes)
-    if (hasSubfolders || mayBeSections(siblings, classes)) {
+    const hasSubfolders = await isDividedIntoSections(nodes)
+    if (hasSubfolders || (await mayBeSections(siblings, classes))) {
       onNote(`Took the folders in ${dirname(nodes[0]?.path ?? '')} for sections.`)
       if (hasSubfolders) for (const one of siblings) classes.add(one)
     } else for (const one of siblings) classes.delete(one)
@@ -226,13 +238,17 @@ function areAllFoldersBeside(nodes: readonly TreeNode[]): boolean {
 }
 
 /** Students give their scripts the task's name, or the same names. In sections, each has a name of its own. */
-function mayBeSections(siblings: readonly Argument[], classes: ReadonlySet<Argument>): boolean {
+async function mayBeSections(
+  siblings: readonly Argument[],
+  classes: ReadonlySet<Argument>,
+): Promise<boolean> {
   if (siblings.some(({ root }) => isFolderNode(root) && isClone(root))) return false
-  const names = siblings.flatMap((one) => {
-    const attempts = attemptsAmong(rowsOf(one))
+  const names: string[][] = []
+  for (const one of siblings) {
+    const attempts = attemptsAmong(await rowsOf(one))
     const people = new Set(attempts.flatMap(({ path }) => personalNamesIn(path, one.root.path)[0] ?? []))
-    return attempts.length > 0 ? [[...people]] : []
-  })
+    if (attempts.length > 0) names.push([...people])
+  }
   const classCount = siblings.filter((one) => classes.has(one)).length
   // Large sections may well have a name in common.
   const all = names.flat()
@@ -241,26 +257,29 @@ function mayBeSections(siblings: readonly Argument[], classes: ReadonlySet<Argum
 }
 
 /** A script with its helpers and versions is one student's work, although it has several items. */
-function holdsSeveralPeople(argument: Argument): boolean {
+async function holdsSeveralPeople(argument: Argument): Promise<boolean> {
   if (!hasSeveralStudents(argument.items)) return false
-  const work = rowsOf(argument).filter(({ text }) => text === undefined || PROTOCOL_NAMES.test(text))
+  const work = (await rowsOf(argument)).filter(({ text }) => text === undefined || PROTOCOL_NAMES.test(text))
   return rivalsAmong(work).length > 0
 }
 
-function rowsOf({ items }: Argument): Submission[] {
-  return items.flatMap(({ node, owner, extraOwner }) =>
-    owner || extraOwner ? submissionsIn([node]).rows : [],
-  )
+async function rowsOf({ items }: Argument): Promise<Submission[]> {
+  const owned = items.filter(({ owner, extraOwner }) => owner || extraOwner)
+  return (await mapInTurn(owned, ({ node }) => submissionsIn([node]))).flatMap(({ rows }) => rows)
 }
 
 /** Leaves out a folder's items whose scripts all get their rows through other arguments. */
-function withoutNamedApart(items: Item[], folder: TreeNode, roots: readonly TreeNode[]): Item[] {
+async function withoutNamedApart(
+  items: Item[],
+  folder: TreeNode,
+  roots: readonly TreeNode[],
+): Promise<Item[]> {
   if (!isFolderNode(folder)) return items
   const inside = roots.filter((root) => root !== folder && isWithin(root.path, folder.path))
   if (inside.length === 0) return items
   const isNamed = ({ path }: FoundSubmission): boolean => inside.some((root) => isWithin(path, root.path))
-  return items.filter(({ node }) => {
-    const { rows } = submissionsIn([node])
+  return filterInTurn(items, async ({ node }) => {
+    const { rows } = await submissionsIn([node])
     return rows.length === 0 || !rows.every(isNamed)
   })
 }
@@ -277,9 +296,9 @@ function ownerInPath(path: string): Owner | null {
 }
 
 /** Leaves out whatever a download's zip file has that was also unpacked beside it. */
-function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
+async function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Promise<Item[]> {
   const zips = new Set<string>()
-  const kept = items.flatMap((item): Item | [] => {
+  const kept = await mapInTurn(items, async (item): Promise<Item | []> => {
     const { node, owner } = item
     const zip = zipAround(node.path)
     if (zip === undefined) return item
@@ -291,7 +310,7 @@ function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
       (pathKey(dirname(path)) === pathKey(dirname(zip)) || isWithin(path, place))
     if (!items.some((other) => isCopy(other.node))) return item
     // Unlike a download, a backup may have other scripts under the same names.
-    if (owner && genericWordIn(basename(zip)) && !cannotBeOpened(node))
+    if (owner && genericWordIn(basename(zip)) && !(await cannotBeOpened(node)))
       return { node, owner: null, extraOwner: { ...owner, hasGenericName: true } }
     zips.add(zip)
     return []
@@ -300,7 +319,7 @@ function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
     onNote(
       `Skipped the files in ${zip} that are also unpacked beside it. To grade those instead, give only the zip file.`,
     )
-  return kept
+  return kept.flat()
 }
 
 /** Returns the path of the innermost zip file that a path goes through. */

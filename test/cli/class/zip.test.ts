@@ -1,14 +1,15 @@
 import { crc32 } from 'node:zlib'
 import * as fc from 'fast-check'
-import { Zip, ZipDeflate } from 'fflate'
+import { Zip, ZipDeflate, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { decodeFileName } from '../../../src/cli/class/file-name.ts'
 import { readZip } from '../../../src/cli/class/zip.ts'
 import { CliError } from '../../../src/cli/errors.ts'
+import { slowTest } from '../../support/cases.ts'
 import { share } from '../../support/sample.ts'
-import { declaring, type Files, zipOf } from '../../support/zip.ts'
+import { declaring, withRawNames, zipOf } from '../../support/zip.ts'
 
 const TEXT = Array.from({ length: 9000 }, (_, i) => i * i).join()
+const UNICODE_PATH_FIELD = 0x7075
 const ZIP = zipOf({ 'a.js': TEXT })
 /** Written by Python's zipfile, with its Zip64 thresholds lowered. */
 const ZIP64 = Buffer.from(
@@ -21,26 +22,31 @@ const ZIP64 = Buffer.from(
   'base64',
 )
 
-const contentsOf = (zip: Uint8Array) =>
-  Object.fromEntries(readZip(zip).map(({ name, read }) => [name, Buffer.from(read()).toString()]))
+const contentsOf = async (zip: Uint8Array) =>
+  Object.fromEntries(
+    await Array.fromAsync(await readZip(zip), async ({ name, read }) => [
+      name,
+      Buffer.from(await read()).toString(),
+    ]),
+  )
 
-test.each([0, 6] as const)('a zip file of level %i gives back its files', (level) => {
+test.each([0, 6] as const)('a zip file of level %i gives back its files', async (level) => {
   const files = { 'a.js': TEXT, 'empty.txt': '', '王芳/é.js': 'x' }
-  expect(contentsOf(zipOf(files, level))).toEqual(files)
+  expect(await contentsOf(zipOf(files, level))).toEqual(files)
 })
 
-test('a streamed zip file has its sizes only after the data', () => {
+test('a streamed zip file has its sizes only after the data', async () => {
   const chunks: Uint8Array[] = []
   const zip = new Zip((_, chunk) => chunks.push(chunk))
   const file = new ZipDeflate('lab\\a.js')
   zip.add(file)
   file.push(Buffer.from(TEXT), true)
   zip.end()
-  expect(contentsOf(Buffer.concat(chunks))).toEqual({ 'lab/a.js': TEXT })
+  expect(await contentsOf(Buffer.concat(chunks))).toEqual({ 'lab/a.js': TEXT })
 })
 
-test('Zip64 is read', () => {
-  expect(contentsOf(ZIP64)).toEqual({ 'a.js': 'hello' })
+test('Zip64 is read', async () => {
+  expect(await contentsOf(ZIP64)).toEqual({ 'a.js': 'hello' })
 })
 
 test.each([
@@ -52,76 +58,50 @@ test.each([
   ['no end', ZIP.subarray(0, -30), /damaged/],
   ['a password', declaring(ZIP, 'flags', 1), /encrypted/],
   ['LZMA', declaring(ZIP, 'method', 14), /other than Deflate/],
-])('a zip file with %s is refused', (_, zip, cause) => {
-  expect(() => contentsOf(zip)).toThrow(cause)
+])('a zip file with %s is refused', async (_, zip, cause) => {
+  await expect(contentsOf(zip)).rejects.toThrow(cause)
 })
 
-test('the number of entries is checked before any is read', () => {
-  const zip = Buffer.from(ZIP64)
-  zip.writeBigUInt64LE(100_001n, zip.indexOf('PK\x06\x06') + 32)
-  expect(() => readZip(zip)).toThrow('limit of 100,000 entries')
+slowTest('the number of entries is limited', async () => {
+  const zip = zipOf(Object.fromEntries(Array.from({ length: 100_001 }, (_, index) => [index, ''])), 0)
+  await expect(readZip(zip)).rejects.toThrow('limit of 100,000 entries')
 })
 
 test('a changed byte never gives other contents, or an unexplained error', async () => {
   const text = TEXT.slice(0, 300)
   const zip = zipOf({ 'a.js': text })
-  const change = (at: number, byte: number): void => {
+  const change = async (at: number, byte: number): Promise<void> => {
     const copy = Buffer.from(zip).fill(byte, at, at + 1)
     try {
-      for (const content of Object.values(contentsOf(copy))) if (content !== text) throw new Error(content)
+      for (const content of Object.values(await contentsOf(copy)))
+        if (content !== text) throw new Error(content)
     } catch (error) {
       expect(error).toBeInstanceOf(CliError)
     }
   }
-  await fc.assert(fc.property(fc.nat(zip.length - 1), fc.nat(255), change), { numRuns: share(5000) })
+  await fc.assert(fc.asyncProperty(fc.nat(zip.length - 1), fc.nat(255), change), { numRuns: share(5000) })
 })
 
 test.each([
-  ['UTF-8 from macOS', Buffer.from('Zoe\u0308'), 'Zoë'],
-  ['code page 437', Buffer.from('M\x81ller Pe\xa4a', 'latin1'), 'Müller Peña'],
-  ['code page 850', Buffer.from('Concei\x87\xc6o \xb5vila', 'latin1'), 'Conceição Ávila'],
-  ['GBK', Buffer.from('\xcd\xf5\xb7\xbc/a.js', 'latin1'), '王芳/a.js'],
-])('a name in %s is read', (_, bytes, name) => {
-  expect(decodeFileName(bytes)).toBe(name)
+  ['UTF-8 from macOS', 'Zoe\xcc\x88/a.js', 'Zoë/a.js', false],
+  ['code page 437', 'M\x81ller Pe\xa4a\\a.js', 'Müller Peña/a.js', true],
+  ['Shift JIS that ends in the byte of a backslash', 'ada\\\x95\\.js', 'ada/ò\\.js', true],
+])('an unflagged name in %s is read', async (_, bytes, name, hasLegacyName) => {
+  expect(await readZip(withRawNames({ [bytes]: '' }))).toMatchObject([{ name, hasLegacyName }])
 })
 
-/** Returns a zip file with these bytes as the names of its entries, none of which has the UTF-8 flag. */
-function zipWithRawNames(names: readonly Buffer[], flagged: Files = {}): Buffer {
-  const placeholders = names.map((name, index) => `${index}`.padEnd(name.length, '~'))
-  const zip = zipOf({ ...Object.fromEntries(placeholders.map((name) => [name, ''])), ...flagged })
-  for (const [index, name] of names.entries())
-    while (zip.includes(placeholders[index])) name.copy(zip, zip.indexOf(placeholders[index]))
-  return zip
-}
-
-const GBK = {
-  张三: 'd5c5c8fd',
-  郑伟: 'd6a3ceb0',
-  谢英: 'd0bbd3a2',
-  谢喆: 'd0bb86b4',
-  谢芯: 'd0bbd0be',
-  谢小小: 'd0bbd0a1d0a1',
-}
-const inGbk = (name: string): Buffer => Buffer.concat([Buffer.from(GBK[name], 'hex'), Buffer.from('/a.js')])
-const inUtf8 = (name: string): Buffer => Buffer.from(`${name.normalize('NFD')}/a.js`)
-const namesIn = (zip: Buffer): string[] => readZip(zip).map(({ name }) => name.replace('/a.js', ''))
-
-test.each([
-  [['张三', '郑伟', '谢英'], inGbk],
-  [['郑伟', '谢英'], inGbk],
-  [['谢喆', '郑伟'], inGbk],
-  [['张三', '郑伟'], inUtf8],
-  [['Conceição', 'Søren'], inUtf8],
-  [['谢芯'], inGbk],
-  [['谢小小'], inGbk],
-  [['анна', 'иван'], inUtf8],
-  [['ελενη'], inUtf8],
-  [['Иван', 'лев'], inUtf8],
-])('the unflagged names %j share one encoding', (names, encode) => {
-  expect(namesIn(zipWithRawNames(names.map(encode)))).toEqual(names)
+test('a name that is wrongly flagged as UTF-8 keeps a character for each byte', async () => {
+  const zip = declaring(withRawNames({ 'Zo\xeb.js': '' }), 'flags', 0x800)
+  expect(await readZip(zip)).toMatchObject([{ name: 'Zoë.js', hasLegacyName: true }])
 })
 
-test('a name with the UTF-8 flag is UTF-8, whatever the others are', () => {
-  const zip = zipWithRawNames([inGbk('张三')], { 'лев/a.js': '', 'José/a.js': '' })
-  expect(namesIn(zip)).toEqual(['张三', 'лев', 'José'])
+test('the Unicode path beside a name in a code page is used', async () => {
+  const bytes = '\xcd\xf5\xb7\xbc.js'
+  const field = Buffer.from('\x01....王芳.js')
+  field.writeUInt32LE(crc32(Buffer.from(bytes, 'latin1')), 1)
+  const zip = Buffer.from(
+    zipSync({ '~~~~.js': [new Uint8Array(), { extra: { [UNICODE_PATH_FIELD]: field } }] }),
+  )
+  const renamed = Buffer.from(zip.toString('latin1').replaceAll('~~~~.js', bytes), 'latin1')
+  expect(await readZip(renamed)).toMatchObject([{ name: '王芳.js', hasLegacyName: false }])
 })
