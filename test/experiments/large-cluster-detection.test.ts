@@ -42,18 +42,21 @@ slowTest('a cluster whose halves presume each other dead gives no trial', () => 
   expect(detectInLargeCluster(halves, { trials: 2, rounds: 60, quietRounds: 1 }).found).toEqual([])
 })
 
-test('a timeout that is too short for the size gives no trial, and a sufficient one no early detection', () => {
-  const trialsWith = (tFailMs: number) =>
-    detectInLargeCluster(scenarioOf({ nodes: 128, params: { tFailMs } }), {
-      trials: 4,
-      rounds: 100,
-      quietRounds: 1,
-    }).found
-  expect(trialsWith(2500)).toEqual([])
-  const found = trialsWith(10_000)
-  expect(found).toHaveLength(4)
-  for (const { firstDetected } of found) expect(firstDetected).toBeGreaterThan(30)
-})
+slowTest(
+  'a timeout that is too short for the size gives no trial, and a sufficient one no early detection',
+  () => {
+    const trialsWith = (tFailMs: number) =>
+      detectInLargeCluster(scenarioOf({ nodes: 128, params: { tFailMs } }), {
+        trials: 4,
+        rounds: 100,
+        quietRounds: 1,
+      }).found
+    expect(trialsWith(2500)).toEqual([])
+    const found = trialsWith(10_000)
+    expect(found).toHaveLength(4)
+    for (const { firstDetected } of found) expect(firstDetected).toBeGreaterThan(30)
+  },
+)
 
 // Spreading a death costs memberlist many messages, so its cluster is smaller.
 nightly.each([

@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { registerProtocol, simulate } from '../../src/index.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
+import { someOf } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 afterEach(() => vi.restoreAllMocks())
@@ -15,7 +16,7 @@ const kill = (at: number | string) => ({ at, kind: 'kill' as const, node: 3 })
 const DETECTED = { killed: [{ node: 3, allDetectedRound: expect.any(Number) }], stderr: '' }
 const DETECTORS = DECLARATIONS.filter(detectsFailures).map(({ name }) => name)
 
-test.each(DETECTORS)(
+test.each(someOf(DETECTORS, 2))(
   '%s runs until a late kill is detected, and 200 rounds after an early one',
   async (protocol) => {
     expect(await run({ protocol, actions: [kill('300s')] })).toMatchObject(DETECTED)

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { DEAD, isFailed, LIVE, UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
-import { someOf } from '../support/cases.ts'
+import { slowTest, someOf } from '../support/cases.ts'
 import { protocolListingOf } from '../support/listings.ts'
 import { digestOf, hear, play } from '../support/play.ts'
 import { openCluster, settle, withActions } from '../support/settling.ts'
@@ -42,16 +42,21 @@ function falsePositiveTicks(scenario: Scenario, rounds: number): number[] {
 describe('dead seed nodes', () => {
   const restartOthers = [act(600, 'restart', 3), act(610, 'restart', 4)]
 
-  test.each([
-    ['timestamps', 'two', killFirst(2)],
-    ['heartbeats', 'three', killFirst(3)],
-    [
-      'timestamps',
-      'two, and the third after two restarts',
-      [...killFirst(2), ...restartOthers, act(1200, 'kill', 2)],
-    ],
-    ['phi', 'two, and restart the others', [...killFirst(2), act(600, 'restart', 2), ...restartOthers]],
-  ])('%s has no false positive among five nodes if you kill %s', async (entry, _, actions) => {
+  test.each(
+    someOf(
+      [
+        ['timestamps', 'two', killFirst(2)],
+        ['heartbeats', 'three', killFirst(3)],
+        [
+          'timestamps',
+          'two, and the third after two restarts',
+          [...killFirst(2), ...restartOthers, act(1200, 'kill', 2)],
+        ],
+        ['phi', 'two, and restart the others', [...killFirst(2), act(600, 'restart', 2), ...restartOthers]],
+      ],
+      2,
+    ),
+  )('%s has no false positive among five nodes if you kill %s', async (entry, _, actions) => {
     for (const scenario of await runsOf(entry, 5, actions)) {
       expect(falsePositiveTicks(scenario, 650)).toEqual([])
       expect(settle(scenario)).toBeNull()
@@ -72,7 +77,7 @@ describe('dead seed nodes', () => {
     expect(unsettled.flatMap((run) => unexplainedBy(limitsOf('timestamps'), run))).toEqual([])
   })
 
-  test.each([5, 12])('a split of 150 rounds among %i nodes heals', async (nodes) => {
+  test.each(someOf([5, 12], 1))('a split of 150 rounds among %i nodes heals', async (nodes) => {
     const split = { at: 50, kind: 'partition', members: `0-${Math.floor(nodes / 2) - 1}` }
     for (const scenario of await runsOf('timestamps', nodes, [split, { at: 1550, kind: 'heal' }]))
       expect(settle(scenario)).toBeNull()
@@ -127,17 +132,20 @@ test('in a ring, the outdated list of the dead from a paused successor does not 
 describe('Redis', () => {
   const split = { at: 140, kind: 'partition', members: '0-5', forTicks: 220 }
 
-  test('a node that restarts behind a partition remembers its members, and so does its listing', async () => {
-    const [scenario] = await runsOf('redis', 12, [split, act(160, 'restart', 9)])
-    expect(
-      watch(scenario, 17)
-        .at(17)
-        .beliefs.slice(9 * 12, 10 * 12),
-    ).not.toContain(UNKNOWN)
-    expect(settle(scenario)).toBeNull()
-    const code = { text: protocolListingOf('redis').text, members: '9' }
-    expect(digestOf(play({ ...scenario, code }, 40))).toBe(digestOf(play(scenario, 40)))
-  })
+  slowTest(
+    'a node that restarts behind a partition remembers its members, and so does its listing',
+    async () => {
+      const [scenario] = await runsOf('redis', 12, [split, act(160, 'restart', 9)])
+      expect(
+        watch(scenario, 17)
+          .at(17)
+          .beliefs.slice(9 * 12, 10 * 12),
+      ).not.toContain(UNKNOWN)
+      expect(settle(scenario)).toBeNull()
+      const code = { text: protocolListingOf('redis').text, members: '9' }
+      expect(digestOf(play({ ...scenario, code }, 40))).toBe(digestOf(play(scenario, 40)))
+    },
+  )
 
   test('a failed member is cleared even if a second restart loses the ping that would have cleared it', async () => {
     const actions = [act(100, 'kill', 0), act(150, 'kill', 2), act(270, 'restart', 0), act(280, 'restart', 0)]

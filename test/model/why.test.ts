@@ -15,7 +15,7 @@ import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createFrameReader } from '../../src/sim/trace/derived.ts'
 import { expectGolden } from '../golden/golden-file.ts'
-import { share, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -29,7 +29,7 @@ const PROTOCOLS = LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }
 
 invariant(
   'every hop and every sentence about the past is in the trace, in that order',
-  share(1000),
+  IS_FULL ? share(1000) : 5,
   { protocols: PROTOCOLS, nodes: { min: 3, max: 12 }, rounds: { min: 4, max: 40 } },
   async ({ scenario, rounds }, rng) => {
     const run = openLocalRun(scenario)
@@ -129,23 +129,26 @@ async function wordsOf(run, observer, member = topicOf(run).member) {
   return [heading, ...lines].map((line) => line.replaceAll('\u00a0', ' '))
 }
 
-test.each(PROTOCOLS)('with %s, every verdict after a crash under loss has its cause', async (protocol) => {
-  const params = { redis: { nodeTimeoutMs: 2000 }, swim: { roundMs: 250 }, phi: {} }[protocol] ?? {
-    tFailMs: 2000,
-  }
-  const run = await openAt(0, { protocol, nodes: 8, params, actions: [loss(10), kill(100)] })
-  let verdicts = 0
-  for (const tick of [103, 157, 253, 407]) {
-    await drawAt(run, tick)
-    for (const observer of observersOf(run, 3)) {
-      const kinds = checkCauses(run, observer, 3)
-      if (!isFailed(run.frame.beliefs[observer * 8 + 3])) continue
-      verdicts++
-      expect(kinds.some((kind) => ['timed-out', 'unrefuted', 'counted'].includes(kind))).toBe(true)
+test.each(someOf(PROTOCOLS, 3))(
+  'with %s, every verdict after a crash under loss has its cause',
+  async (protocol) => {
+    const params = { redis: { nodeTimeoutMs: 2000 }, swim: { roundMs: 250 }, phi: {} }[protocol] ?? {
+      tFailMs: 2000,
     }
-  }
-  expect(verdicts).toBeGreaterThan(0)
-})
+    const run = await openAt(0, { protocol, nodes: 8, params, actions: [loss(10), kill(100)] })
+    let verdicts = 0
+    for (const tick of [103, 157, 253, 407]) {
+      await drawAt(run, tick)
+      for (const observer of observersOf(run, 3)) {
+        const kinds = checkCauses(run, observer, 3)
+        if (!isFailed(run.frame.beliefs[observer * 8 + 3])) continue
+        verdicts++
+        expect(kinds.some((kind) => ['timed-out', 'unrefuted', 'counted'].includes(kind))).toBe(true)
+      }
+    }
+    expect(verdicts).toBeGreaterThan(0)
+  },
+)
 
 const SCENES = [
   ['an undetected crash', 140, { seed: 21, actions: [kill(80, 9)] }, 7],

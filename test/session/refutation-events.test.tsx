@@ -7,6 +7,7 @@ import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { publicEventsOf } from '../../src/sim/trace/queries/run-events.ts'
 import { EventLog } from '../../src/views/events/event-log.tsx'
 import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
+import { someOf } from '../support/cases.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { textsOf } from '../support/page-text/render.tsx'
 
@@ -53,7 +54,7 @@ test('after Resume, it stops at a refutation in the same tick', async () => {
   expect(Math.floor(run.frame.tick)).toBe(8 * run.trace.ticksPerRound)
 })
 
-test.each(SEEDS)('seed %i: under loss, it stops at every rise of an incarnation', async (seed) => {
+test.each(someOf(SEEDS, 1))('seed %i: under loss, it stops at every rise of an incarnation', async (seed) => {
   const run = await openCluster(seed)
   await run.inject({ kind: 'loss', percent: 30 })
   const incarnations = new Array(6).fill(0)

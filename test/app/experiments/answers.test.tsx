@@ -21,7 +21,7 @@ import RUMOUR_SPREADING from '../../experiments/sweep/plans/rumour-spreading.jso
 import SMALL_LOSS from '../../experiments/sweep/plans/small-loss.json'
 import SPREADING_PROTOCOLS from '../../experiments/sweep/plans/spreading-protocols.json'
 import UNFINISHED from '../../experiments/sweep/plans/unfinished.json'
-import { slowTest } from '../../support/cases.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 import { sweep } from '../../support/sweep.ts'
@@ -54,7 +54,7 @@ test('a small loss delays a few runs and speeds up none', () => {
   )
 })
 
-test('some finished runs against none are more than chance', () => {
+slowTest('some finished runs against none are more than chance', () => {
   expect(textOf(sweep(UNFINISHED))).toContain(
     'That is more than chance. Of 20 runs, 13 finished with Loss 96 %, against none with Loss 100 %.',
   )
@@ -64,7 +64,7 @@ slowTest('four bursts of false positives do not tell two seeds apart', () => {
   expect(textOf(sweep(BURSTS))).toMatch(/^The difference may be chance\.[^.]*: in 4 of 100 pairs of runs/)
 })
 
-test('runs without a false positive put no bound on the mean', () => {
+slowTest('runs without a false positive put no bound on the mean', () => {
   const results = sweep({ ...BURSTS, across: { name: 'nodes', values: [5] }, trials: 20 })
   const text = textOf(results)
   expect(text).toMatch(/^False positives \(in 180 rounds\): It happened in none of 20 runs\./)
@@ -107,7 +107,7 @@ test('a rumour is pointed to its own measure, and is not said never to spread', 
 
 const ALL_PROTOCOLS = { ...SPREADING_PROTOCOLS, trials: 1 }
 
-test('protocols that spread no routine update are named, and the others keep their results', () => {
+slowTest('protocols that spread no routine update are named, and the others keep their results', () => {
   const text = textOf(sweep(ALL_PROTOCOLS))
   expect(text).toMatch(
     /^This measure does not apply to rumour[^.]*, SWIM, Redis Cluster, and [^.,]*ring[^.,]*\./i,
@@ -131,7 +131,7 @@ slowTest('the command still runs such a plan, keeps its rows, and warns of each 
 
 const PAIRS = MEASURES.flatMap((measure) => DECLARATIONS.map((protocol) => ({ measure, protocol })))
 
-test.each(PAIRS)(
+test.each(someOf(PAIRS, 17))(
   '$measure.name of $protocol.name gives a result, or says why not',
   ({ measure, protocol }) => {
     const raw = {

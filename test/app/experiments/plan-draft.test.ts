@@ -47,7 +47,7 @@ import { PAGE_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { LARGE_CLUSTER_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { DECLARATIONS, declarationNamed } from '../../../src/sim/protocols/registry.ts'
 import EDIT_PLAN from '../../experiments/sweep/plans/edit-plan.json'
-import { TIMEOUT_MS } from '../../support/cases.ts'
+import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { markupOf } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
 import { share } from '../../support/sample.ts'
@@ -300,7 +300,7 @@ test('a latency is suggested only on its own side of the other', () => {
   expect(suggestAxis(context, 'lines', 'latencyMaxTicks').values).toEqual([4, 8])
 })
 
-test.each(DECLARATIONS)('every suggestion of every axis of $name can be measured', (protocol) => {
+test.each(someOf(DECLARATIONS, 2))('every suggestion of every axis of $name can be measured', (protocol) => {
   const variants = [{}, ONE_LATENCY, ...(protocol.presets ?? []).map(({ params }) => params)]
   for (const params of variants) {
     const scenario = scenarioOf({ protocol: protocol.name, params })

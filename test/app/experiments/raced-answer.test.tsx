@@ -19,6 +19,7 @@ import { defaultScenario } from '../../../src/session/default-scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { IS_FULL, slowTest, someOf } from '../../support/cases.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
@@ -62,21 +63,29 @@ async function race(scenario, kind, lastRound = 150) {
 
 const sentencesOf = ({ gain, price }) => plain(`${gain} ${price}`)
 
-test.each([
-  [
-    'timeout',
-    'With Timeout 1 s, a crash is detected sooner. But running nodes are presumed dead more often.',
-  ],
-  [
-    'protocol',
-    'With Timestamps and these timeouts, a crash is detected sooner. But a node sends 6.4 times as many bytes.',
-  ],
-  [
-    'exchange',
-    'With Push-pull, an update reaches all nodes sooner. But a node sends twice as many messages.',
-  ],
-  ['fanout', 'With Fanout 2, an update reaches all nodes sooner. But a node sends twice as many messages.'],
-])('about %s, the race and many runs give one answer', async (kind, sentences) => {
+test.each(
+  someOf(
+    [
+      [
+        'timeout',
+        'With Timeout 1 s, a crash is detected sooner. But running nodes are presumed dead more often.',
+      ],
+      [
+        'protocol',
+        'With Timestamps and these timeouts, a crash is detected sooner. But a node sends 6.4 times as many bytes.',
+      ],
+      [
+        'exchange',
+        'With Push-pull, an update reaches all nodes sooner. But a node sends twice as many messages.',
+      ],
+      [
+        'fanout',
+        'With Fanout 2, an update reaches all nodes sooner. But a node sends twice as many messages.',
+      ],
+    ],
+    2,
+  ),
+)('about %s, the race and many runs give one answer', async (kind, sentences) => {
   const scenario = defaultScenario(WORKER_REGISTRY, 12)
   const one = await race(scenario, kind)
   const many = measure(scenario, kind, 10)
@@ -99,7 +108,7 @@ const QUESTIONS = ['original', ...DECLARATIONS.map(({ name }) => name)].flatMap(
   }),
 )
 
-test.each(QUESTIONS)(
+test.each(someOf(QUESTIONS, 20))(
   '%s, %i nodes, %s: the experiment has the question’s title',
   (_, _nodes, kind, scenario) => {
     const { difference, rerun } = suggestionOf(scenario, kind)
@@ -117,7 +126,7 @@ const PAID_IN_RATES = QUESTIONS.filter(
   ([protocol, , kind]) => protocol !== 'rumour' && ['protocol', 'exchange', 'fanout', 'relay'].includes(kind),
 )
 
-test.each(PAID_IN_RATES)(
+test.each(PAID_IN_RATES.filter(([, nodes]) => IS_FULL || nodes === 5))(
   '%s, %i nodes, %s: the race’s traffic is within a fifth of the mean',
   async (_, _nodes, kind, scenario) => {
     const { shown } = await race(scenario, kind, 0)
@@ -135,34 +144,37 @@ test.each(PAID_IN_RATES)(
   },
 )
 
-test.each([12, 64])('a rumour among %i nodes has its price once it has died out', async (nodes) => {
-  const scenario = clusterOf('rumour', nodes)
-  const run = openLocalRun(scenario)
-  const { playOut, manager } = showComparison(run)
-  const suggestion = suggestionOf(scenario, 'exchange')
-  await askQuestion(run, suggestion)
-  const answerNow = async () =>
-    readAnswer(readRace(run, await playOut(100)), describePairing(run, suggestion.difference, en), en)
-  expect((await answerNow()).price).toBe(en.race.answer.stillSent)
-  manager.playUntilBothFinish()
-  const answers = [await answerNow(), measure(scenario, 'exchange', 30).answer]
-  for (const { price, charts } of answers) {
-    expect(price).toMatch(/^(But|With Pull,) the rumour is sent [\d.]+ times as often\.$/)
-    expect(charts[1].bars[1].value).toBeGreaterThan(charts[1].bars[0].value)
-  }
-})
+test.each(someOf([12, 64], 1))(
+  'a rumour among %i nodes has its price once it has died out',
+  async (nodes) => {
+    const scenario = clusterOf('rumour', nodes)
+    const run = openLocalRun(scenario)
+    const { playOut, manager } = showComparison(run)
+    const suggestion = suggestionOf(scenario, 'exchange')
+    await askQuestion(run, suggestion)
+    const answerNow = async () =>
+      readAnswer(readRace(run, await playOut(100)), describePairing(run, suggestion.difference, en), en)
+    expect((await answerNow()).price).toBe(en.race.answer.stillSent)
+    manager.playUntilBothFinish()
+    const answers = [await answerNow(), measure(scenario, 'exchange', 30).answer]
+    for (const { price, charts } of answers) {
+      expect(price).toMatch(/^(But|With Pull,) the rumour is sent [\d.]+ times as often\.$/)
+      expect(charts[1].bars[1].value).toBeGreaterThan(charts[1].bars[0].value)
+    }
+  },
+)
 
 describe('the experiment', () => {
   const OPENING = defaultScenario(WORKER_REGISTRY, 12)
 
-  test('gives the cost of telling everyone at once', () => {
+  slowTest('gives the cost of telling everyone at once', () => {
     const { answer } = measure(defaultScenario(WORKER_REGISTRY, 5), 'relay', 20)
     expect(sentencesOf(answer)).toMatch(
       /^With Relay, .* sooner\. But a node sends [\d.]+ times as many messages\.$/,
     )
   })
 
-  test('says why loss seems to help', () => {
+  slowTest('says why loss seems to help', () => {
     const { answer } = measure(OPENING, 'loss', 100)
     expect(answer.gain).toBe('Going from Loss 0% to Loss 20% barely changes how soon a crash is detected.')
     expect(answer.price).toBe('With Loss 20%, running nodes are presumed dead more often.')

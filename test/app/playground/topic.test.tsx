@@ -247,7 +247,7 @@ async function giveLecture(steps: readonly (readonly [Command, number?])[]): Pro
   }
 }
 
-test('each action of a lecture takes over, and Undo and Redo retrace them', () =>
+slowTest('each action of a lecture takes over, and Undo and Redo retrace them', () =>
   giveLecture([
     ['follow', 0],
     ['call', 1],
@@ -263,7 +263,8 @@ test('each action of a lecture takes over, and Undo and Redo retrace them', () =
     ['protocol', 1],
     ...Array(5).fill(['undo']),
     ...Array(5).fill(['redo']),
-  ]))
+  ]),
+)
 
 slowTest(
   'random lectures keep to one topic, and lose no action unannounced',

@@ -5,7 +5,7 @@ import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { SKELETON_SCRIPT, STARTER_SCRIPT, TEMPLATES } from '../../../src/sim/script/templates.ts'
-import { TIMEOUT_MS } from '../../support/cases.ts'
+import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { folderWith } from '../../support/folder.ts'
 import { cliWithoutFigures, gradeInPlace, scriptThat } from '../../support/grade.ts'
 import { share } from '../../support/sample.ts'
@@ -290,7 +290,7 @@ describe('online text', () => {
     expect(await rowsOf(files, '--csv')).toEqual(['A -', 1])
   })
 
-  test('in the form that Moodle writes passes its tests, also as an argument', async () => {
+  slowTest('in the form that Moodle writes passes its tests, also as an argument', async () => {
     const folder = folderWith({ [PAGE]: readFileSync(join(import.meta.dirname, 'onlinetext.txt')) })
     for (const path of [folder, join(folder, PAGE)]) {
       const { stdout } = await cliWithoutFigures(['grade', '--tests', 'join,crash', '--csv', path])
@@ -401,7 +401,7 @@ describe('a random class with misleading names', () => {
     return isZipped ? { 'all.zip': zipOf(files) } : files
   }
 
-  test('has a row for each student’s script, and fills in no mark but their own', async () => {
+  slowTest('has a row for each student’s script, and fills in no mark but their own', async () => {
     const check = async (drawn): Promise<void> => {
       const folder = folderWith(filesOf(drawn))
       const path = drawn.isZipped ? join(folder, 'all.zip') : folder

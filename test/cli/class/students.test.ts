@@ -467,7 +467,7 @@ describe('a class', () => {
   const grade = (...flags: string[]) =>
     cliWithoutFigures(['grade', '--tests', 'join,accuracy', ...flags, saveZip(FILES)])
 
-  test('has one row for each student in the CSV', async () => {
+  slowTest('has one row for each student in the CSV', async () => {
     const failures = folderWith({})
     const { stdout, stderr, code } = await grade('--csv', '--failures', failures)
     expect(stdout.split('\n')).toEqual([

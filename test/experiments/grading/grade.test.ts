@@ -80,7 +80,7 @@ const FAULTY = [
   ['storms', STORM, ['join: storm']],
 ] as const
 
-test.each(someOf(FAULTY, 2))('a script that %s fails', (_, text, expected) => {
+test.each(someOf(FAULTY, 1))('a script that %s fails', (_, text, expected) => {
   const { passed, tests } = grade(text)
   expect(passed).toBe(false)
   expect(tests.flatMap(({ name, failure }) => (failure ? `${name}: ${failure.finding.code}` : []))).toEqual(

@@ -111,7 +111,7 @@ slowTest('results arrive one by one, and an error under one fault costs only tha
   expect(seen).toEqual(['pending,pending', 'failed,pending', 'failed,passed'])
 })
 
-test('a run that begins from another’s checkpoint is the run that the page replays', () => {
+slowTest('a run that begins from another’s checkpoint is the run that the page replays', () => {
   const starts = []
   runSetup(own(STARTER_SCRIPT), ONE_CRASH, 1, starts)
   expect(starts).toHaveLength(1)

@@ -118,13 +118,13 @@ const STORIES = [
   ],
 ]
 
-test.each(someOf(STORIES, 3))('%s fails %s with its story', (name, labTest, expected) => {
+test.each(someOf(STORIES, 1))('%s fails %s with its story', (name, labTest, expected) => {
   const failure = failureOf(submission(`stories/${name}`), labTest)
   expect(told(failure)).toMatch(expected)
   expectTrueToTrace(failure)
 })
 
-test('a counter from before a crash is no news: it beats the restarted one', () => {
+slowTest('a counter from before a crash is no news: it beats the restarted one', () => {
   const failure = failureOf(submission('stories/old-counter'), 'restart')
   expect(told(failure)).toMatch(
     /^old-value: .* n4’s old value from before the crash, 160, beats the 90 .* turns 90 into 160\. Line 30: 160 > 90 is true\.$/,

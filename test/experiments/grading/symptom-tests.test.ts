@@ -32,7 +32,7 @@ const SYMPTOMS: Record<string, RegExp> = {
   punctual: /as stale, although its timestamp is (2\S*)\ss old and T_fail is \1\s/,
 }
 
-test.each(TASKS)(
+test.each(someOf(TASKS, 2))(
   'the bug of $name fails with a case of its symptom',
   (task) => {
     expect(TIMESTAMPS.split(task.right), 'the replaced code occurs once').toHaveLength(2)

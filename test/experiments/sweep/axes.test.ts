@@ -94,7 +94,7 @@ test('a setting that the cluster’s protocol lacks is refused, instead of ignor
   expect(errorOf(plan)).toMatch(/tFailMs.*"rules": 8/)
 })
 
-test('each protocol detects a failure as fast as in the playground, and timestamps beat SWIM', () => {
+slowTest('each protocol detects a failure as fast as in the playground, and timestamps beat SWIM', () => {
   const { plan, found } = sweep({
     ...planFor(SWIM, ['timestamps', 'phi', 'swim', 'redis']),
     measure: 'noticing',

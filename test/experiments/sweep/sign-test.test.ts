@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { toBlockResult } from '../../../src/experiments/sweep/block.ts'
 import { isClear, judgeCells, judgePairs } from '../../../src/experiments/sweep/sign-test.ts'
-import { share, TIMEOUT_MS } from '../../support/cases.ts'
+import { share, slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { planOf, sweep } from '../../support/sweep.ts'
 import BURSTS from './plans/bursts.json'
 import CLOSE_TIMEOUTS from './plans/close-timeouts.json'
@@ -82,25 +82,29 @@ test.each([
 
 const REPEATS = share(30, 2)
 
-test('it finds real differences with most seeds, and never the wrong way round', {
-  timeout: TIMEOUT_MS,
-}, () => {
-  const cases = [
-    [CLOSE_TIMEOUTS, 'allDetected'],
-    [SMALL_LOSS, 'allKnow'],
-    [UNFINISHED, 'allKnow'],
-  ] as const
-  const kinds = cases.flatMap(([plan, outcome]) =>
-    Array.from(
-      { length: REPEATS },
-      (_, at) => judgeCells(sweep({ ...plan, seed: at + 1 }), outcome, 0, 1).kind,
-    ),
-  )
-  expect(kinds).not.toContain('lower')
-  expect(kinds.filter((kind) => kind === 'higher').length / kinds.length).toBeGreaterThanOrEqual(0.9)
-})
+slowTest(
+  'it finds real differences with most seeds, and never the wrong way round',
+  {
+    timeout: TIMEOUT_MS,
+  },
+  () => {
+    const cases = [
+      [CLOSE_TIMEOUTS, 'allDetected'],
+      [SMALL_LOSS, 'allKnow'],
+      [UNFINISHED, 'allKnow'],
+    ] as const
+    const kinds = cases.flatMap(([plan, outcome]) =>
+      Array.from(
+        { length: REPEATS },
+        (_, at) => judgeCells(sweep({ ...plan, seed: at + 1 }), outcome, 0, 1).kind,
+      ),
+    )
+    expect(kinds).not.toContain('lower')
+    expect(kinds.filter((kind) => kind === 'higher').length / kinds.length).toBeGreaterThanOrEqual(0.9)
+  },
+)
 
-test('it rarely claims a difference between two seeds of one cluster', { timeout: TIMEOUT_MS }, () => {
+slowTest('it rarely claims a difference between two seeds of one cluster', { timeout: TIMEOUT_MS }, () => {
   const cases = [
     [CLOSE_TIMEOUTS, ['allDetected']],
     [SMALL_LOSS, ['allKnow']],

@@ -17,6 +17,7 @@ import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { actsOf } from '../../../src/sim/trace/queries/acts.ts'
 import { supportedViews, viewsFor } from '../../../src/views/registry.ts'
+import { someOf } from '../../support/cases.ts'
 import { drawGraph, textsIn } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 
@@ -202,23 +203,25 @@ describe('with the truth revealed', () => {
   })
 })
 
-test.each(DECLARATIONS.filter((protocol) => !tableOf(protocol)))(
-  '$name has a sentence for each step, in both languages',
-  async (protocol) => {
-    const run = await viewedAt(5, [KILL], { protocol: protocol.name, nodes: 6 })
-    const rules = new Set()
-    for (let steps = 0; steps < 30; steps++) {
-      await nextStep(run)
-      for (const t of [en, zh]) expect(captionOf(run, t)).toMatch(/^(?!.*(undefined|NaN|“”)).+[.。]$/)
-      rules.add(readCluster(run, en).caption().rule)
-    }
-    expect(rules).toContain('observer-step')
-    await drawAt(run, 80 * run.trace.ticksPerRound)
-    if (detectsFailures(protocol)) expect(captionOf(run)).toMatch(/^n2 presumes n3 dead/)
-    reveal(run)
-    expect(captionOf(run)).toMatch(/n3 has crashed\.$/)
-  },
-)
+test.each(
+  someOf(
+    DECLARATIONS.filter((protocol) => !tableOf(protocol)),
+    3,
+  ),
+)('$name has a sentence for each step, in both languages', async (protocol) => {
+  const run = await viewedAt(5, [KILL], { protocol: protocol.name, nodes: 6 })
+  const rules = new Set()
+  for (let steps = 0; steps < 30; steps++) {
+    await nextStep(run)
+    for (const t of [en, zh]) expect(captionOf(run, t)).toMatch(/^(?!.*(undefined|NaN|“”)).+[.。]$/)
+    rules.add(readCluster(run, en).caption().rule)
+  }
+  expect(rules).toContain('observer-step')
+  await drawAt(run, 80 * run.trace.ticksPerRound)
+  if (detectsFailures(protocol)) expect(captionOf(run)).toMatch(/^n2 presumes n3 dead/)
+  reveal(run)
+  expect(captionOf(run)).toMatch(/n3 has crashed\.$/)
+})
 
 test('a link keeps whether the truth is hidden, and one without that key opens revealed', async () => {
   const run = await viewedAt(100, [KILL])

@@ -71,41 +71,44 @@ async function shownIn(run) {
 
 const showAll = (runs) => Array.fromAsync(runs, shownIn)
 
-describe.each(CLUSTERS)('$protocol with $nodes nodes', ({ seeds = [1, 2, 3, 4, 5], ...cluster }) => {
-  test.each(someOf(seeds, 1))('seed %i looks the same until the truth is revealed', async (seed) => {
-    const runs = openTriplet(cluster, seed)
-    const { ticksPerRound } = runs[0].store.get().scenario.params
-    const captions = new Set()
-    // The moments differ with the seed, and fall anywhere in their rounds.
-    for (const rounds of [0, 1, 3, 7, 12, 20, 45]) {
-      const tick = (FAULT_ROUND + rounds) * ticksPerRound + 1 + ((7 * seed + 3 * rounds) % ticksPerRound)
-      for (const run of runs) await drawAt(run, tick)
-      for (let steps = 0; steps < 3; steps++) {
-        const [killed, ...others] = await showAll(runs)
-        expect(others, `tick ${tick}, ${steps} steps on`).toEqual([killed, killed])
-        captions.add(killed.caption[0].text)
-        for (const run of runs) {
-          await run.player.stepMessage(1)
-          run.player.draw(0, false)
+describe.each(someOf(CLUSTERS, 2))(
+  '$protocol with $nodes nodes',
+  ({ seeds = [1, 2, 3, 4, 5], ...cluster }) => {
+    test.each(someOf(seeds, 1))('seed %i looks the same until the truth is revealed', async (seed) => {
+      const runs = openTriplet(cluster, seed)
+      const { ticksPerRound } = runs[0].store.get().scenario.params
+      const captions = new Set()
+      // The moments differ with the seed, and fall anywhere in their rounds.
+      for (const rounds of [0, 1, 3, 7, 12, 20, 45]) {
+        const tick = (FAULT_ROUND + rounds) * ticksPerRound + 1 + ((7 * seed + 3 * rounds) % ticksPerRound)
+        for (const run of runs) await drawAt(run, tick)
+        for (let steps = 0; steps < 3; steps++) {
+          const [killed, ...others] = await showAll(runs)
+          expect(others, `tick ${tick}, ${steps} steps on`).toEqual([killed, killed])
+          captions.add(killed.caption[0].text)
+          for (const run of runs) {
+            await run.player.stepMessage(1)
+            run.player.draw(0, false)
+          }
         }
       }
-    }
-    expect([...captions].join()).toContain(`n2 presumes n${cluster.nodes - 1} dead`)
+      expect([...captions].join()).toContain(`n2 presumes n${cluster.nodes - 1} dead`)
 
-    for (const run of runs) await drawAt(run, (FAULT_ROUND + 50) * ticksPerRound)
-    const [hidden] = await showAll(runs)
-    for (const run of runs) run.viewState.set({ hideTruth: false })
-    const revealed = await showAll(runs)
-    const victim = `n${cluster.nodes - 1}`
-    expect(revealed.map(({ caption }) => caption[0].text)).toEqual([
-      `n2 is right: ${victim} has crashed.`,
-      `n2 is wrong: ${victim} is paused, not crashed.`,
-      `n2 is wrong: ${victim} is running, but the network has cut it off from n2.`,
-    ])
-    for (const { picture, positions, rows } of revealed) {
-      expect({ positions, rows }).toEqual({ positions: hidden.positions, rows: hidden.rows })
-      expect(picture.slice(0, hidden.picture.length)).toEqual(hidden.picture)
-      expect(picture.length).toBeGreaterThan(hidden.picture.length)
-    }
-  })
-})
+      for (const run of runs) await drawAt(run, (FAULT_ROUND + 50) * ticksPerRound)
+      const [hidden] = await showAll(runs)
+      for (const run of runs) run.viewState.set({ hideTruth: false })
+      const revealed = await showAll(runs)
+      const victim = `n${cluster.nodes - 1}`
+      expect(revealed.map(({ caption }) => caption[0].text)).toEqual([
+        `n2 is right: ${victim} has crashed.`,
+        `n2 is wrong: ${victim} is paused, not crashed.`,
+        `n2 is wrong: ${victim} is running, but the network has cut it off from n2.`,
+      ])
+      for (const { picture, positions, rows } of revealed) {
+        expect({ positions, rows }).toEqual({ positions: hidden.positions, rows: hidden.rows })
+        expect(picture.slice(0, hidden.picture.length)).toEqual(hidden.picture)
+        expect(picture.length).toBeGreaterThan(hidden.picture.length)
+      }
+    })
+  },
+)

@@ -41,7 +41,7 @@ const CLUSTERS = [
   ...DECLARATIONS.map(({ name }) => [name, scenarioOf({ protocol: name, nodes: 6 })]),
 ]
 
-test.each(CLUSTERS)(
+test.each(someOf(CLUSTERS, 2))(
   'in %s, a question gives the same two runs first or after another',
   async (_, scenario) => {
     const kinds = suggestionsFor(scenario, registry).map(({ kind }) => kind)
@@ -208,11 +208,14 @@ test('questions keep the user’s branches, and the future that the user has see
 const pause = (run) => run.inject({ kind: 'freeze', node: 4 })
 
 test.each(
-  ['timeout', 'protocol'].flatMap((kind) => [
-    [kind, 'named', (run) => run.rename(run.store.get().branch, 'mine'), false],
-    [kind, 'added a fault to', pause, false],
-    [kind, 'added a fault to, and undone that', pause, true],
-  ]),
+  someOf(
+    ['timeout', 'protocol'].flatMap((kind) => [
+      [kind, 'named', (run) => run.rename(run.store.get().branch, 'mine'), false],
+      [kind, 'added a fault to', pause, false],
+      [kind, 'added a fault to, and undone that', pause, true],
+    ]),
+    2,
+  ),
 )('a race about the %s that the user has %s stays as a branch', async (kind, _, change, isUndone) => {
   const { run, ask, playOut } = await open(OPENING)
   await ask(kind)

@@ -185,7 +185,7 @@ const CASES = [OPENING, ...DECLARATIONS.map(({ name }) => scenarioOf({ protocol:
     ]),
 )
 
-test.each(someOf(CASES, 12))(
+test.each(someOf(CASES, 3))(
   '%s, %s: the panel agrees with the two runs alone',
   async (_protocol, _kind, scenario, suggestion) => {
     const start = 5 * scenario.params.ticksPerRound

@@ -20,7 +20,7 @@ import { shortenLink } from '../../../src/session/share/short-link.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
 import { submission } from '../../experiments/grading/submissions.ts'
-import { CASES } from '../../support/cases.ts'
+import { CASES, slowTest } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { cases } from '../../support/scenarios.ts'
 
@@ -99,7 +99,7 @@ test('a deflated link holds as much as a plain one, and no more', () => {
   expect(inflate(bomb, 150_000).binary.length).toBeLessThan(1_250_000)
 })
 
-test('a deflated link that was cut says so, and one that was changed never opens', () => {
+slowTest('a deflated link that was cut says so, and one that was changed never opens', () => {
   const link = shortenLink(PAGE + runFragment(SWIM))
   const start = link.indexOf('#')
   for (let at = start + 2; at < link.length - 10; at += at < start + 20 ? 1 : 31) {

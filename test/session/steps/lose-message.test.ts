@@ -10,6 +10,7 @@ import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { someOf } from '../../support/cases.ts'
 import { PROTOCOL_LISTINGS } from '../../support/listings.ts'
 import { drawAt, openLocalRun, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -82,13 +83,18 @@ test('a double press loses the message once', async () => {
   expect(await captionOf(run)).toMatch(/is lost\.$/)
 })
 
-test.for([
-  ...DECLARATIONS.map(({ name }) => [name, { protocol: name }]),
-  ['a script', { code: { text: PROTOCOL_LISTINGS[0].text } }],
-  ['messages due in a round’s last tick', { params: { latencyMinTicks: 9, latencyMaxTicks: 9 } }],
-  ['a paused receiver', { actions: [{ at: 0, kind: 'freeze', node: 0 }] }],
-  ['a slow receiver', { actions: [{ at: 0, kind: 'slow', node: 0 }] }],
-])('the same step shows the loss, also from a link, with %s', async ([, raw]) => {
+test.for(
+  someOf(
+    [
+      ...DECLARATIONS.map(({ name }) => [name, { protocol: name }]),
+      ['a script', { code: { text: PROTOCOL_LISTINGS[0].text } }],
+      ['messages due in a round’s last tick', { params: { latencyMinTicks: 9, latencyMaxTicks: 9 } }],
+      ['a paused receiver', { actions: [{ at: 0, kind: 'freeze', node: 0 }] }],
+      ['a slow receiver', { actions: [{ at: 0, kind: 'slow', node: 0 }] }],
+    ],
+    6,
+  ),
+)('the same step shows the loss, also from a link, with %s', async ([, raw]) => {
   const run = await openAt(scenarioOf({ nodes: 5, ...raw }), 0)
   run.player.setFollowsFocus(false)
   for (let losses = 0; losses < 5;) {
@@ -123,12 +129,17 @@ test('a loss is a step even if the message no longer concerns the failed member'
   expect(await lose(run)).toBe('n0 offers to swap lists with n4, but the message is lost.')
 })
 
-test.for([
-  ['heartbeats', 12, 3, 'kill'],
-  ['phi', 12, 6, 'kill'],
-  ['swim', 5, 1, 'freeze'],
-  ['swim', 12, 2, 'freeze'],
-])(
+test.for(
+  someOf(
+    [
+      ['heartbeats', 12, 3, 'kill'],
+      ['phi', 12, 6, 'kill'],
+      ['swim', 5, 1, 'freeze'],
+      ['swim', 12, 2, 'freeze'],
+    ],
+    1,
+  ),
+)(
   'no message is shown twice after a loss: %s, %i nodes, seed %i, %s',
   async ([protocol, nodes, seed, kind]) => {
     const run = await openAt(

@@ -8,6 +8,7 @@ import { stepAtCursor } from '../../../src/model/simulated/current-step.ts'
 import { stepsOf } from '../../../src/session/steps/steps.ts'
 import { isSuspectedOrFailed } from '../../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { pressStep, stepUntil } from '../../support/steps.ts'
 
@@ -36,7 +37,12 @@ const INDIRECT_PROBE = [
   /ack on to n[01]\. n[01] could not reach n[01], but n\d+ could\. Nobody is suspected\.$/,
 ].map((pattern) => expect.stringMatching(pattern))
 
-test.each([5, 12].flatMap((nodes) => SEEDS.map((seed) => ({ nodes, seed }))))(
+test.each(
+  someOf(
+    [5, 12].flatMap((nodes) => SEEDS.map((seed) => ({ nodes, seed }))),
+    4,
+  ),
+)(
   'SWIM, $nodes nodes, seed $seed: six steps show an indirect probe, and Back retraces them',
   async (settings) => {
     const run = await runWith('swim', [CUT], settings)

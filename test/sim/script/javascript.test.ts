@@ -12,7 +12,7 @@ import { NO_RANGE } from '../../../src/sim/script/script-error.ts'
 import { toShown } from '../../../src/sim/script/shown-value.ts'
 import { STANDARD_FUNCTIONS } from '../../../src/sim/script/standard-library.ts'
 import { copyValue } from '../../../src/sim/script/value.ts'
-import { share, TIMEOUT_MS } from '../../support/cases.ts'
+import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { diagnosticsOf } from '../../support/diagnostics.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { programOf } from '../../support/listings.ts'
@@ -41,7 +41,7 @@ const DOCUMENTED_ERRORS = ['no-number', 'wrong-kind', 'too-large', 'too-many-ste
 test(
   'a generated program gives the same values as in Node, or a documented error',
   () => {
-    const count = share(5000)
+    const count = IS_FULL ? share(5000) : 40
     let errors = 0
     for (let seed = 0; seed < count; seed++) {
       const text = generateProgram(createRng(seed, 0, 0, 'program'))

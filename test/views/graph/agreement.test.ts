@@ -13,7 +13,7 @@ import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
 import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
 import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
-import { slowShare, someOf } from '../../support/cases.ts'
+import { IS_FULL, slowShare, someOf } from '../../support/cases.ts'
 import { drawCluster, drawGraph, labelsAt, labelsOf, SCREENS, textsIn, textsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -46,7 +46,7 @@ const verbOf = (claim) => /presume|suspect|think|no entry/.exec(claim.replace('r
 
 invariant(
   'the bubbles agree with the beliefs in frame()',
-  slowShare(400),
+  IS_FULL ? slowShare(400) : 3,
   {
     protocols: LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
     nodes: { min: 10, max: 32 },

@@ -70,7 +70,7 @@ const SCENES = [
   ['a partition', 240, { actions: [SPLIT] }],
 ]
 
-test.each(someOf(SCENES, 2))('with %s, all running nodes have the same plain body', async (_, tick, raw) => {
+test.each(someOf(SCENES, 1))('with %s, all running nodes have the same plain body', async (_, tick, raw) => {
   const { input } = await drawGraph(await openAt(tick, raw))
   const { cluster } = input
   const others = cluster.order.filter((node) => cluster.observes(node) && node !== cluster.focus)
@@ -79,7 +79,7 @@ test.each(someOf(SCENES, 2))('with %s, all running nodes have the same plain bod
     expect(bodies.get(node)).toMatchObject([{ shape: 'circle', tint: 0, dash: [] }, { text: `n${node}` }])
 })
 
-test.each(someOf(SCENES, 2))(
+test.each(someOf(SCENES, 1))(
   'with %s, no bubble covers another or leaves the stage',
   async (_, tick, raw) => {
     const runs = [await openAt(tick, raw), await openAt(tick, { ...raw, ...inTwelve(raw) })]
@@ -360,7 +360,7 @@ slowTest('during playback, words that have given way to signs do not come back',
   expect((await formsPlayed(run, ticks, areFew)).join()).toMatch(/^(true,)?false$/)
 })
 
-test('at every zoom, each accuser in the middle of the stage has a bubble', async () => {
+slowTest('at every zoom, each accuser in the middle of the stage has a bubble', async () => {
   const run = await openAt(160, HASTY)
   const { area } = SCREENS['small laptop']
   const middle = { x: 120, y: 100, width: area.width - 450, height: area.height - 200 }

@@ -19,7 +19,7 @@ import { ringedNode } from '../../../src/views/graph/layers/outlines.ts'
 import { hopArrows } from '../../../src/views/graph/layers/past-messages.ts'
 import { keyRow, linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
-import { share, slowTest } from '../../support/cases.ts'
+import { IS_FULL, share, slowTest } from '../../support/cases.ts'
 import { drawCluster, drawGraph, SCREENS, textsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -95,7 +95,7 @@ const PROTOCOLS = LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }
 
 invariant(
   'every arrow is the delivered message that gave its entry, and every cross a lost one',
-  share(1000),
+  IS_FULL ? share(1000) : 8,
   { protocols: PROTOCOLS, nodes: { min: 3, max: 14 }, rounds: { min: 4, max: 30 } },
   async ({ scenario, rounds }, rng) => {
     const run = openLocalRun(scenario)

@@ -111,7 +111,7 @@ test.each(Object.keys(SCREENS))(
   },
 )
 
-test.each(someOf(DECLARATIONS, 3).flatMap(({ name }) => someOf([1, 2, 3], 1).map((seed) => [name, seed])))(
+test.each(someOf(DECLARATIONS, 1).flatMap(({ name }) => someOf([1, 2, 3], 1).map((seed) => [name, seed])))(
   'no entry of %s goes back from one step to the next (seed %i)',
   async (protocol, seed) => {
     const run = openLocalRun(scenarioOf({ protocol, nodes: NODES, seed }))

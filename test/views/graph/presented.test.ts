@@ -7,6 +7,7 @@ import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
+import { someOf } from '../../support/cases.ts'
 import { drawGraph, labelsAt, labelsOf, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -55,17 +56,19 @@ test.each([en, zh])(
   },
 )
 
-test.each(DECLARATIONS.map(({ name }) => name))(
-  'the lists of %s stay when a node is killed',
-  async (protocol) => {
-    const run = await presentAt(200, { protocol, actions: [{ at: 200, kind: 'kill', node: 3 }] })
-    const { level } = (await drawGraph(run, BESIDE_CHART)).input
-    for (const tick of [210, 300, 700]) {
-      await drawAt(run, tick)
-      expect((await drawGraph(run, BESIDE_CHART)).input.level, `at ${tick}`).toBe(level)
-    }
-  },
-)
+test.each(
+  someOf(
+    DECLARATIONS.map(({ name }) => name),
+    3,
+  ),
+)('the lists of %s stay when a node is killed', async (protocol) => {
+  const run = await presentAt(200, { protocol, actions: [{ at: 200, kind: 'kill', node: 3 }] })
+  const { level } = (await drawGraph(run, BESIDE_CHART)).input
+  for (const tick of [210, 300, 700]) {
+    await drawAt(run, tick)
+    expect((await drawGraph(run, BESIDE_CHART)).input.level, `at ${tick}`).toBe(level)
+  }
+})
 
 test.each([160, 200])(
   'the lists keep the timestamp of a killed node at tick %i, and their size',
@@ -92,13 +95,18 @@ async function nextMerges(run, screen, steps) {
   return pictures.filter(({ input }) => input.cluster.merge)
 }
 
-test.each([
-  ['SWIM', 5, SWIM, WITHOUT_CHART],
-  ['SWIM', 12, SWIM, WITHOUT_CHART],
-  ['timestamps', 5, TIMESTAMPS, BESIDE_CHART],
-  ['timestamps', 12, TIMESTAMPS, BESIDE_CHART],
-  ['heartbeats', 5, { protocol: 'heartbeats' }, BESIDE_CHART],
-])('a merge of %s hides none of %i nodes', async (_, nodes, raw, screen) => {
+test.each(
+  someOf(
+    [
+      ['SWIM', 5, SWIM, WITHOUT_CHART],
+      ['SWIM', 12, SWIM, WITHOUT_CHART],
+      ['timestamps', 5, TIMESTAMPS, BESIDE_CHART],
+      ['timestamps', 12, TIMESTAMPS, BESIDE_CHART],
+      ['heartbeats', 5, { protocol: 'heartbeats' }, BESIDE_CHART],
+    ],
+    2,
+  ),
+)('a merge of %s hides none of %i nodes', async (_, nodes, raw, screen) => {
   const merges = await nextMerges(await presentAt(240, { ...raw, nodes, actions: [PAUSE] }), screen, 12)
   expect(merges).not.toEqual([])
   for (const { input, scene } of merges) {

@@ -9,7 +9,7 @@ import { topicOf } from '../../../src/session/topic/topic.ts'
 import { isDeadOrRemoved, isFailed, isSuspectedOrFailed } from '../../../src/sim/core/members/belief.ts'
 import { cutLinks } from '../../../src/views/graph/layers/faults.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
-import { slowTest } from '../../support/cases.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -45,16 +45,21 @@ async function presentCrash(protocol, t = en) {
 }
 
 describe('a presented failure with oneRow', () => {
-  test.each([
-    ['timestamps', /thinks n3 is alive \| has timestamp \d+\.\d\d/],
-    ['heartbeats', /alive \| has heartbeat \d+/],
-    ['all-to-all', /alive \| has heartbeat \d+/],
-    ['phi', /alive \| suspicion φ \d\.\d of 8/],
-    ['swim', /(?=.*suspects n3 \| its own ping failed).*suspects n3 \| told by n\d; \d\.\d\ss left/],
-    ['redis', /suspects n3 \| PFAIL: \d of 3 reports/],
-    ['ring', /times out in \d\.\d\ss.*until told otherwise|until told otherwise.*times out in \d\.\d\ss/],
-    ['central', /times out in \d\.\d\ss \| monitor.*relies on the monitor/],
-  ])('with %s has one large card at each node, which says what it waits for', async (protocol, waiting) => {
+  test.each(
+    someOf(
+      [
+        ['timestamps', /thinks n3 is alive \| has timestamp \d+\.\d\d/],
+        ['heartbeats', /alive \| has heartbeat \d+/],
+        ['all-to-all', /alive \| has heartbeat \d+/],
+        ['phi', /alive \| suspicion φ \d\.\d of 8/],
+        ['swim', /(?=.*suspects n3 \| its own ping failed).*suspects n3 \| told by n\d; \d\.\d\ss left/],
+        ['redis', /suspects n3 \| PFAIL: \d of 3 reports/],
+        ['ring', /times out in \d\.\d\ss.*until told otherwise|until told otherwise.*times out in \d\.\d\ss/],
+        ['central', /times out in \d\.\d\ss \| monitor.*relies on the monitor/],
+      ],
+      3,
+    ),
+  )('with %s has one large card at each node, which says what it waits for', async (protocol, waiting) => {
     const pictures = await presentCrash(protocol)
     expect(pictures.some(({ words }) => waiting.test(words))).toBe(true)
     for (const picture of pictures)

@@ -5,6 +5,7 @@ import { withSetting } from '../../../src/app/playground/controls/changes.ts'
 import { en } from '../../../src/locales/en.ts'
 import { timelineMarks } from '../../../src/model/event-marks.ts'
 import { furthestTickShown } from '../../../src/model/simulated/seen-events.ts'
+import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { pickProtocol } from '../../support/pick-protocol.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -25,23 +26,25 @@ const CHANGES = {
   'another protocol': (run) => pickProtocol(run, 'swim'),
 }
 
-test.each(Object.keys(CHANGES).flatMap((name) => [0, 50, 400].map((tick) => [name, tick])))(
-  'the marks are back after Undo of %s at tick %i',
-  async (name, tick) => {
-    const run = openLocalRun(scenarioOf(KILLED))
-    await drawAt(run, 400)
-    const marks = marksOf(run)
-    expect(marks.length).toBeGreaterThan(2)
-    await drawAt(run, tick)
-    const { scenario } = run.store.get()
-    CHANGES[name](run)
-    await vi.waitFor(() => expect(run.store.get().scenario).not.toBe(scenario))
-    await drawAt(run, tick + 5)
-    await run.undo()
-    await vi.waitFor(() => expect(marksOf(run)).toEqual(marks))
-    expect(run.frame.tick).toBe(tick)
-  },
-)
+test.each(
+  someOf(
+    Object.keys(CHANGES).flatMap((name) => [0, 50, 400].map((tick) => [name, tick])),
+    4,
+  ),
+)('the marks are back after Undo of %s at tick %i', async (name, tick) => {
+  const run = openLocalRun(scenarioOf(KILLED))
+  await drawAt(run, 400)
+  const marks = marksOf(run)
+  expect(marks.length).toBeGreaterThan(2)
+  await drawAt(run, tick)
+  const { scenario } = run.store.get()
+  CHANGES[name](run)
+  await vi.waitFor(() => expect(run.store.get().scenario).not.toBe(scenario))
+  await drawAt(run, tick + 5)
+  await run.undo()
+  await vi.waitFor(() => expect(marksOf(run)).toEqual(marks))
+  expect(run.frame.tick).toBe(tick)
+})
 
 test('Undo does not give away a future that only the undone run has reached', async () => {
   const run = openLocalRun(scenarioOf({ ...KILLED, params: { tFailMs: 5000 } }))

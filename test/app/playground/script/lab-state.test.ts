@@ -24,7 +24,7 @@ import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'
 import { hasStoredEdit, savedCode } from '../../../../src/views/code/editor/run-draft.ts'
 import { submission } from '../../../experiments/grading/submissions.ts'
-import { IS_FULL, someOf, TIMEOUT_MS } from '../../../support/cases.ts'
+import { IS_FULL, slowTest, someOf, TIMEOUT_MS } from '../../../support/cases.ts'
 import { gradeWithoutFigures } from '../../../support/lab-tests.ts'
 import { openFile, openLocalRun } from '../../../support/open-run.ts'
 import { openPage } from '../../../support/page.ts'
@@ -123,7 +123,7 @@ test.each(someOf(FAILURES, 1))('each moment of %s opens its own step', async (na
   expect(run.store.get().branches).toHaveLength(2)
 })
 
-test('after a lesson, the editor, the results and the way back are there', async () => {
+slowTest('after a lesson, the editor, the results and the way back are there', async () => {
   const page = await failingLab()
   const before = testsOf(page)
   page.route.navigate({ lesson: 'zombies' })
@@ -197,7 +197,7 @@ test.each(someOf(OLD_FAILURES, 1))(
   },
 )
 
-test('after Start over, the lab has its settings and results, and no faults', async () => {
+slowTest('after Start over, the lab has its settings and results, and no faults', async () => {
   const { page } = await testedLab()
   await setPatience(page, 7000)
   await runTests(page)
@@ -211,16 +211,19 @@ test('after Start over, the lab has its settings and results, and no faults', as
   expect(testsOf(page)).toMatchObject({ grade, isOutOfDate: false, visit: null })
 })
 
-test('an edit and a setting made in the failing run go back with the user, and its faults do not', async () => {
-  const page = await failingLab()
-  const { code } = scenarioIn(page)
-  const text = `// edited\n${code.text}`
-  saveDraft(code.text, text)
-  await setPatience(page, 3000)
-  expect(testsOf(page).visit).not.toBeNull()
-  await runTests(page)
-  expect(scenarioIn(page)).toMatchObject({ code: { text }, params: { patience: 3000 }, actions: [] })
-})
+slowTest(
+  'an edit and a setting made in the failing run go back with the user, and its faults do not',
+  async () => {
+    const page = await failingLab()
+    const { code } = scenarioIn(page)
+    const text = `// edited\n${code.text}`
+    saveDraft(code.text, text)
+    await setPatience(page, 3000)
+    expect(testsOf(page).visit).not.toBeNull()
+    await runTests(page)
+    expect(scenarioIn(page)).toMatchObject({ code: { text }, params: { patience: 3000 }, actions: [] })
+  },
+)
 
 test('results are out of date under other settings, and absent for another script', async () => {
   const { page } = await testedLab()
@@ -230,7 +233,7 @@ test('results are out of date under other settings, and absent for another scrip
   expect(testsOf(other)).toMatchObject({ grade: null, isOutOfDate: false, isTesting: false })
 })
 
-test('a saved failure is tested again, and leaves the user’s own results alone', async () => {
+slowTest('a saved failure is tested again, and leaves the user’s own results alone', async () => {
   const { page } = await testedLab()
   const { grade } = testsOf(page)
   const [{ failure }] = gradeWithoutFigures({
@@ -261,17 +264,20 @@ test('Undo returns to the failing run together with its way back', async () => {
   expect([page.run.store.get().branch, scenarioIn(page).actions]).toEqual([0, []])
 })
 
-test('a failing run stays one after a later Show me, and with a fault or a node of the user’s', async () => {
-  const page = await failingLab()
-  await page.run.inject({ kind: 'kill', node: 1 })
-  await page.run.inject({ kind: 'join', node: 6, through: 2 })
-  const { branch } = page.run.store.get()
-  labTest = 'crash'
-  await runTests(page)
-  await showCase(page, 'own', 'crash', testsOf(page).grade.tests[0].failure)
-  await page.run.switchBranch(branch)
-  expect(testsOf(page).visit).toMatchObject({ name: 'crashes', home: 0 })
-})
+slowTest(
+  'a failing run stays one after a later Show me, and with a fault or a node of the user’s',
+  async () => {
+    const page = await failingLab()
+    await page.run.inject({ kind: 'kill', node: 1 })
+    await page.run.inject({ kind: 'join', node: 6, through: 2 })
+    const { branch } = page.run.store.get()
+    labTest = 'crash'
+    await runTests(page)
+    await showCase(page, 'own', 'crash', testsOf(page).grade.tests[0].failure)
+    await page.run.switchBranch(branch)
+    expect(testsOf(page).visit).toMatchObject({ name: 'crashes', home: 0 })
+  },
+)
 
 test.each([
   ['another script', 'bans', []],
@@ -287,7 +293,7 @@ test.each([
   expect(readDraft(own('zombie').code.text)).toBeNull()
 })
 
-test('a file that is saved during Show me opens as a failure', async () => {
+slowTest('a file that is saved during Show me opens as a failure', async () => {
   const left = await failingLab()
   const page = openPage(openRun(own('bans')))
   const opened = await openFile(page.run, left.run.fileText({ name: 'crashes' }).value)

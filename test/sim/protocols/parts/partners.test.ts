@@ -1,6 +1,7 @@
 /** A retry of a seed node comes in addition to the round's gossip. */
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/sim/core/scenario.ts'
+import { someOf } from '../../../support/cases.ts'
 import { expectEquivalent } from '../../../support/compact-equivalence.ts'
 import { protocolListingOf } from '../../../support/listings.ts'
 import { digestOf, hear, play, scenarioOf } from '../../../support/play.ts'
@@ -28,13 +29,18 @@ function expectListingAgrees(scenario: Scenario): void {
   expect(digestOf(play({ ...scenario, code }, ROUNDS))).toBe(digestOf(play(scenario, ROUNDS)))
 }
 
-describe.each([
-  ['timestamps', 'removed', kills(100)],
-  ['timestamps', 'never heard of', kills(0)],
-  ['heartbeats', 'removed', kills(100)],
-  ['heartbeats', 'never heard of', kills(0)],
-  ['phi', 'never heard of', kills(0)],
-])('%s, with two seed nodes that it has %s', (protocol, _, actions) => {
+describe.each(
+  someOf(
+    [
+      ['timestamps', 'removed', kills(100)],
+      ['timestamps', 'never heard of', kills(0)],
+      ['heartbeats', 'removed', kills(100)],
+      ['heartbeats', 'never heard of', kills(0)],
+      ['phi', 'never heard of', kills(0)],
+    ],
+    2,
+  ),
+)('%s, with two seed nodes that it has %s', (protocol, _, actions) => {
   const withFanout = (fanout: number) =>
     scenarioOf({
       protocol,

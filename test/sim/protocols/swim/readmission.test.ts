@@ -28,11 +28,14 @@ test('a deleted member that pings is told of its confirm until it has a newer in
 const at = (round: number, kind: string) => ({ at: 20 * round, kind, node: 3 })
 
 test.each(
-  someOf([1, 7, 13], 1).flatMap((seed) => [
-    { seed, acts: 'a kill', actions: [at(6, 'kill')], returns: 0 },
-    { seed, acts: 'a leave', actions: [at(10, 'leave')], returns: 0 },
-    { seed, acts: 'a kill and a restart', actions: [at(10, 'kill'), at(40, 'restart')], returns: 1 },
-  ]),
+  someOf(
+    [1, 7, 13].flatMap((seed) => [
+      { seed, acts: 'a kill', actions: [at(6, 'kill')], returns: 0 },
+      { seed, acts: 'a leave', actions: [at(10, 'leave')], returns: 0 },
+      { seed, acts: 'a kill and a restart', actions: [at(10, 'kill'), at(40, 'restart')], returns: 1 },
+    ]),
+    1,
+  ),
 )(
   'after $acts among 64 nodes that are still joining, no entry flaps (seed $seed)',
   ({ seed, actions, returns }) => {
