@@ -14,7 +14,7 @@ import { drawSequence } from '../support/sequences.ts'
 import { menuFaults, type OpenedCluster, openCluster, settle, withActions } from '../support/settling.ts'
 import { LIMITS, limitsOf, unexplainedBy } from '../support/settling-limits.ts'
 
-const DETECTORS = [...DECLARATIONS.filter(detectsFailures).map(({ name }) => name), ORIGINAL_ENTRY]
+const DETECTORS = someOf([...DECLARATIONS.filter(detectsFailures).map(({ name }) => name), ORIGINAL_ENTRY], 5)
 const SIZES = someOf([5, 12, 64], 1)
 /** The short fault ends at about the first verdicts, and the long one well after them. */
 const FAULT_ROUNDS = someOf([12, 100], 1)

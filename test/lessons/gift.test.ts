@@ -7,7 +7,7 @@ import { toleranceOf } from '../../src/lessons/tolerance.ts'
 import { enQuiz } from '../../src/locales/en/quiz.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { zhQuiz } from '../../src/locales/zh/quiz.ts'
-import { slowTest } from '../support/cases.ts'
+import { slowTest, someOf } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 /** By numeric question: what reasoning gives, and the values that the mistakes in the teacher's notes lead to. */
@@ -38,7 +38,12 @@ test('every numeric question has its expected mistakes listed', () => {
   expect(numeric.map(({ id }) => id)).toEqual(Object.keys(NUMBERS))
 })
 
-test.each(questions.filter(({ id }) => id in NUMBERS))(
+test.each(
+  someOf(
+    questions.filter(({ id }) => id in NUMBERS),
+    4,
+  ),
+)(
   '$id accepts what reasoning gives, and names a misconception for wrong numbers only',
   ({ id, question }) => {
     const { mistakes = [], isEstimate, form } = question

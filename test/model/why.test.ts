@@ -15,7 +15,7 @@ import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createFrameReader } from '../../src/sim/trace/derived.ts'
 import { expectGolden } from '../golden/golden-file.ts'
-import { IS_FULL, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, share, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -70,7 +70,7 @@ function drawFaults(rng, nodes, ticksPerRound, lastTick) {
   return [...clocks, ...failures]
 }
 
-test(
+slowTest(
   'with wrong clocks, restarts and failures at one tick, every time and age is the trace’s',
   async () => {
     const property = fc.property(fc.gen(), async (rng) => {

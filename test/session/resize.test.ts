@@ -5,7 +5,7 @@ import { defaultScenario } from '../../src/session/default-scenario.ts'
 import { ORIGINAL_SYSTEM } from '../../src/session/original-system.ts'
 import { UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
-import { slowTest } from '../support/cases.ts'
+import { slowTest, someOf } from '../support/cases.ts'
 import { openLocalCluster } from '../support/local-cluster.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { pickProtocol } from '../support/pick-protocol.ts'
@@ -50,10 +50,15 @@ function visit() {
   return { run, scenario, timeoutsAt, set }
 }
 
-test.each([
-  ['timestamps', [2000, 3000, 4500, 2000]],
-  ['heartbeats', [5000, 6000, 7500, 4500]],
-])('the timeout of %s follows the size, there and back', async (protocol, expected) => {
+test.each(
+  someOf(
+    [
+      ['timestamps', [2000, 3000, 4500, 2000]],
+      ['heartbeats', [5000, 6000, 7500, 4500]],
+    ],
+    1,
+  ),
+)('the timeout of %s follows the size, there and back', async (protocol, expected) => {
   const { run, scenario, timeoutsAt } = visit()
   await pickProtocol(run, protocol)
   const first = scenario().params

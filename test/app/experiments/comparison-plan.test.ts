@@ -41,7 +41,7 @@ async function shownFor({ scenario, tick, node }, goal) {
   return progressOf(run, { goal, node, update })
 }
 
-test.each(someOf(CASES, 8))(
+test.each(someOf(CASES, 3))(
   '%s, %s: the outcome is the figure of the comparison',
   async (_, kind, scenario, { difference, rerun }) => {
     const here = rerun ?? scenario

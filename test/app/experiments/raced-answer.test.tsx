@@ -126,23 +126,25 @@ const PAID_IN_RATES = QUESTIONS.filter(
   ([protocol, , kind]) => protocol !== 'rumour' && ['protocol', 'exchange', 'fanout', 'relay'].includes(kind),
 )
 
-test.each(PAID_IN_RATES.filter(([, nodes]) => IS_FULL || nodes === 5))(
-  '%s, %i nodes, %s: the race’s traffic is within a fifth of the mean',
-  async (_, _nodes, kind, scenario) => {
-    const { shown } = await race(scenario, kind, 0)
-    const { results } = measure(scenario, kind, 2)
-    const outcomes = {
-      messages: 'messageRate',
-      bytes: results.plan.measure.name === 'weighing' ? 'bytes' : 'byteRate',
-    }
-    for (const [price, outcome] of Object.entries(outcomes))
-      rowsOf(results, outcome).forEach(({ mean }, side) => {
-        expect(Math.abs(shown.results[side].costs[price] / mean - 1), `${price} of run ${side}`).toBeLessThan(
-          0.2,
-        )
-      })
-  },
-)
+test.each(
+  someOf(
+    PAID_IN_RATES.filter(([, nodes]) => IS_FULL || nodes === 5),
+    5,
+  ),
+)('%s, %i nodes, %s: the race’s traffic is within a fifth of the mean', async (_, _nodes, kind, scenario) => {
+  const { shown } = await race(scenario, kind, 0)
+  const { results } = measure(scenario, kind, 2)
+  const outcomes = {
+    messages: 'messageRate',
+    bytes: results.plan.measure.name === 'weighing' ? 'bytes' : 'byteRate',
+  }
+  for (const [price, outcome] of Object.entries(outcomes))
+    rowsOf(results, outcome).forEach(({ mean }, side) => {
+      expect(Math.abs(shown.results[side].costs[price] / mean - 1), `${price} of run ${side}`).toBeLessThan(
+        0.2,
+      )
+    })
+})
 
 test.each(someOf([12, 64], 1))(
   'a rumour among %i nodes has its price once it has died out',

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { expect, test } from 'vitest'
 import { SKELETON_SCRIPT } from '../../../src/sim/script/templates.ts'
+import { someOf } from '../../support/cases.ts'
 import { folderWith } from '../../support/folder.ts'
 import { gradeInPlace, scriptThat } from '../../support/grade.ts'
 import { zipOf } from '../../support/zip.ts'
@@ -64,30 +65,35 @@ test('a sheet gets no mark for an unclear author', async () => {
   expect(parse(stdout, { bom: true, columns: true }).map((row) => row.Grade)).toEqual(['', '3'])
 })
 
-test.each([
-  [['ada/mine.js', 'ada/mine-v2.js'], 2],
-  [['ada/gossip_old.js', 'ada/gossip final.js'], 2],
-  [['ada/draft/a.js', 'ada/final/b.js'], 2],
-  [['ada/old/a.js', 'ada/old/b.js', 'ada/c.js'], 3],
-  [['ada/backup-monday.zip', 'ada/mine.js'], 2],
-  [['ada/mine.js', 'ada/skeleton.js'], 1],
-  [['ada/gossip.js', 'ada/util.js', 'ada/plot.js'], 1],
-  [['ada/mine.js', 'ada/writeup.pdf'], 1],
-  [['ada/swim.js', 'ada/heartbeat.js', 'ada/.git/HEAD'], 2],
-  [['ada/membership.js', 'ada/helpers.js'], 1],
-  [['ada/heartbeat.js', 'ada/util.js'], 1],
-  [['ada/heartbeat.js', 'ada/lazy.js'], 1],
-  [['ada/heartbeat.js', 'ada/diagrams/a.pdf'], 1],
-  [['ada/gossip.js', 'ada/swim.js'], 2],
-  [['ada/gossip.js', 'ada/cy.zip'], 2],
-  [['ada/gossip.js', 'ada/late/swim.js'], 2],
-  [['ada/swim1.js', 'ada/swim2.js'], 2],
-  ...['gossip', 'swim'].flatMap((stem) =>
-    [`${stem} (1)`, `${stem}2`, `${stem} - 副本`, `${stem} - Kopie`, 'dist/bundle', 'tests/check'].map(
-      (other) => [[`ada/${stem}.js`, `ada/${other}.js`], 2],
-    ),
+test.each(
+  someOf(
+    [
+      [['ada/mine.js', 'ada/mine-v2.js'], 2],
+      [['ada/gossip_old.js', 'ada/gossip final.js'], 2],
+      [['ada/draft/a.js', 'ada/final/b.js'], 2],
+      [['ada/old/a.js', 'ada/old/b.js', 'ada/c.js'], 3],
+      [['ada/backup-monday.zip', 'ada/mine.js'], 2],
+      [['ada/mine.js', 'ada/skeleton.js'], 1],
+      [['ada/gossip.js', 'ada/util.js', 'ada/plot.js'], 1],
+      [['ada/mine.js', 'ada/writeup.pdf'], 1],
+      [['ada/swim.js', 'ada/heartbeat.js', 'ada/.git/HEAD'], 2],
+      [['ada/membership.js', 'ada/helpers.js'], 1],
+      [['ada/heartbeat.js', 'ada/util.js'], 1],
+      [['ada/heartbeat.js', 'ada/lazy.js'], 1],
+      [['ada/heartbeat.js', 'ada/diagrams/a.pdf'], 1],
+      [['ada/gossip.js', 'ada/swim.js'], 2],
+      [['ada/gossip.js', 'ada/cy.zip'], 2],
+      [['ada/gossip.js', 'ada/late/swim.js'], 2],
+      [['ada/swim1.js', 'ada/swim2.js'], 2],
+      ...['gossip', 'swim'].flatMap((stem) =>
+        [`${stem} (1)`, `${stem}2`, `${stem} - 副本`, `${stem} - Kopie`, 'dist/bundle', 'tests/check'].map(
+          (other) => [[`ada/${stem}.js`, `ada/${other}.js`], 2],
+        ),
+      ),
+    ],
+    8,
   ),
-])('%j is one student’s work', async (names, mark) => {
+)('%j is one student’s work', async (names, mark) => {
   const folder = classWith([...names, 'bob/g.js'])
   for (const path of [folder, join(folder, '*')])
     expect(await marksOf(path)).toBe(`ada ${mark}, bob ${names.length + 1}`)

@@ -5,7 +5,7 @@ import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { SKELETON_SCRIPT, STARTER_SCRIPT, TEMPLATES } from '../../../src/sim/script/templates.ts'
-import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
+import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { folderWith } from '../../support/folder.ts'
 import { cliWithoutFigures, gradeInPlace, scriptThat } from '../../support/grade.ts'
 import { share } from '../../support/sample.ts'
@@ -34,7 +34,7 @@ async function rowsOf(files: Files, flag: '--csv' | '--json') {
   return [texts.join(', '), code]
 }
 
-describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
+describe.each(someOf(['--csv', '--json'] as const, 1))('with %s', (flag) => {
   test.each<[string, Files, string, number]>([
     ['a damaged zip file', { ...TWO, 'c.zip': 'PK' }, 'a 9, b 9, c -', 1],
     ['a zip file without an extension', { ...TWO, 'c/lab': zipped(own('c')) }, 'a 9, b 9, c -', 1],

@@ -5,7 +5,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { findStudents } from '../../../src/cli/class/students.ts'
 import { labelOf } from '../../../src/cli/grade-report.ts'
 import { BLANK_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
-import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
+import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { folderWith } from '../../support/folder.ts'
 import { cliWithoutFigures } from '../../support/grade.ts'
 import { declaring, type Files, zipOf } from '../../support/zip.ts'
@@ -303,13 +303,14 @@ describe.each(Object.entries(DOWNLOADS))('%s', (_, [names, students]) => {
     ...renamed(files, (name) => `Lab/${name}`),
     ...renamed(files, (name) => `__MACOSX/Lab/${name}`),
   }
-  test.each([
+  const forms = [
     ['a folder', () => folderWith(files)],
     ['a zip file', () => saveZip(files)],
     ['a zip file from macOS', () => saveZip({ ...fromMac, '.DS_Store': '' })],
     ['a zip file with backslashes', () => saveZip(renamed(files, (name) => name.replaceAll('/', '\\')))],
     ['a zip file in a folder', () => dirname(saveZip(files))],
-  ])('gives each student once, as %s', async (_, path) => {
+  ]
+  test.each(someOf(forms, 2))('gives each student once, as %s', async (_, path) => {
     expect(await studentsIn(path())).toEqual(Object.entries(students))
   })
 })
@@ -488,7 +489,7 @@ describe('a class', () => {
     expect(readdirSync(failures)).toEqual([expect.stringMatching(/^4-.*jan12-13-gossip\.join\.json$/)])
   })
 
-  test('has one row for each file in the JSON and the table', async () => {
+  slowTest('has one row for each file in the JSON and the table', async () => {
     const { scripts } = JSON.parse((await grade('--json')).stdout)
     expect(scripts.map((row) => [row.student, row.studentId, row.passed, row.identicalTo])).toEqual([
       ['=1+1', '007', false, []],

@@ -18,7 +18,7 @@ const variants = DECLARATIONS.flatMap((declaration) => {
   return [['defaults', {}], ...presets, ...choices].map(([name, params]) => [declaration.name, name, params])
 })
 
-const sampled = someOf(variants, 12)
+const sampled = someOf(variants, 4)
 
 test.each(sampled)('%s, %s has a listing with the same digest, or none', async (protocol, _, params) => {
   const scenario = scenarioOf({ protocol, nodes: 5, params, actions: [{ at: 60, kind: 'kill', node: 2 }] })

@@ -3,6 +3,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { basename, join, normalize, relative } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { someOf } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { folderWith } from '../../support/folder.ts'
 import { gradeInPlace, scriptThat } from '../../support/grade.ts'
@@ -68,7 +69,7 @@ test('logs finds the file of an option with either separator', async () => {
       expect((await logs(arg, '--writer', `${name}=alder`)).stdout).toContain('alder')
 })
 
-describe.each(['--csv', '--json'])('grade %s', (flag) => {
+describe.each(someOf(['--csv', '--json'], 1))('grade %s', (flag) => {
   const script = scriptThat('passes 9')
   const grade = (...args: string[]) => gradeInPlace([flag, ...args])
 

@@ -25,20 +25,15 @@ const SOUND = [
   ['works', 2000, true],
 ] as const
 
-test.each(someOf(SOUND, 1))(
-  '%s passes, and a wrong clock is reported apart',
-  (name, timeoutMs, comparesClocks) => {
-    const { passed, figures } = grade(submission(name))
-    expect(passed).toBe(true)
-    expect(figures?.detectionMs).toBeGreaterThanOrEqual(timeoutMs - 250)
-    expect(figures?.detectionMs).toBeLessThan(timeoutMs + 2000)
-    expect(figures?.messagesPerNodePerSecond).toBeGreaterThan(3)
-    expect(figures?.messagesPerNodePerSecond).toBeLessThanOrEqual(4)
-    expect(Number(figures?.falsePositivesWithWrongClock) > Number(figures?.falsePositives)).toBe(
-      comparesClocks,
-    )
-  },
-)
+slowTest.each(SOUND)('%s passes, and a wrong clock is reported apart', (name, timeoutMs, comparesClocks) => {
+  const { passed, figures } = grade(submission(name))
+  expect(passed).toBe(true)
+  expect(figures?.detectionMs).toBeGreaterThanOrEqual(timeoutMs - 250)
+  expect(figures?.detectionMs).toBeLessThan(timeoutMs + 2000)
+  expect(figures?.messagesPerNodePerSecond).toBeGreaterThan(3)
+  expect(figures?.messagesPerNodePerSecond).toBeLessThanOrEqual(4)
+  expect(Number(figures?.falsePositivesWithWrongClock) > Number(figures?.falsePositives)).toBe(comparesClocks)
+})
 
 slowTest('the script that a student starts from passes', () => {
   expect(grade(STARTER_SCRIPT).tests.filter(({ status }) => status !== 'passed')).toEqual([])

@@ -303,7 +303,7 @@ slowTest.each([
 /** Stores every newer value in its own records, but never renews their time. */
 const FORGETS_THE_TIME = submission('stories/forgets-the-time')
 
-test('a value that came just before the drop is not called ignored', () => {
+slowTest('a value that came just before the drop is not called ignored', () => {
   const failure = failureOf(FORGETS_THE_TIME, 'accuracy')
   const { moments } = describeStory(failure.story, failure.scenario.params, en)
   expect(told(failure)).toBe(

@@ -71,7 +71,7 @@ async function shownIn(run) {
 
 const showAll = (runs) => Array.fromAsync(runs, shownIn)
 
-describe.each(someOf(CLUSTERS, 2))(
+describe.each(someOf(CLUSTERS, 1))(
   '$protocol with $nodes nodes',
   ({ seeds = [1, 2, 3, 4, 5], ...cluster }) => {
     test.each(someOf(seeds, 1))('seed %i looks the same until the truth is revealed', async (seed) => {

@@ -699,7 +699,12 @@ test('a belief is named inside its area, or above the chart until it fits', asyn
   )
 })
 
-test.each(CASES.filter(([, kind]) => kind !== 'seed'))(
+test.each(
+  someOf(
+    CASES.filter(([, kind]) => kind !== 'seed'),
+    10,
+  ),
+)(
   '%s, %s: the lines under the names say how the runs differ',
   (_protocol, _kind, scenario, { difference, rerun }) => {
     for (const t of [en, zh]) {

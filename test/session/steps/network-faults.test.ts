@@ -14,7 +14,7 @@ import { pressStep, stepUntil } from '../../support/steps.ts'
 
 const CUT = { kind: 'cut', from: 0, to: 1 }
 const SPLIT = { kind: 'partition', members: '0,1' }
-const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+const SEEDS = someOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2)
 
 /** The playground's cluster of that protocol, just after the faults. */
 async function runWith(protocol, faults, settings = {}) {
@@ -37,12 +37,7 @@ const INDIRECT_PROBE = [
   /ack on to n[01]\. n[01] could not reach n[01], but n\d+ could\. Nobody is suspected\.$/,
 ].map((pattern) => expect.stringMatching(pattern))
 
-test.each(
-  someOf(
-    [5, 12].flatMap((nodes) => SEEDS.map((seed) => ({ nodes, seed }))),
-    4,
-  ),
-)(
+test.each([5, 12].flatMap((nodes) => SEEDS.map((seed) => ({ nodes, seed }))))(
   'SWIM, $nodes nodes, seed $seed: six steps show an indirect probe, and Back retraces them',
   async (settings) => {
     const run = await runWith('swim', [CUT], settings)

@@ -102,7 +102,7 @@ test('a report shows the timeout', () => {
   expect(simulate({ nodes: 40 }, { rounds: 1 }).params.tFailMs).toBe(6000)
 })
 
-test('a deleted key stays deleted along a line of replicas', () => {
+slowTest('a deleted key stays deleted along a line of replicas', () => {
   const valuesAfterDelete = (params) => {
     const simulation = createSimulation({
       protocol: 'anti-entropy',

@@ -119,7 +119,7 @@ describe('scripted nodes', () => {
     ['before it starts, for it is none', 'let memberList = 3 +'],
   ] as const
 
-  test.each(someOf(endings, 2))(
+  test.each(someOf(endings, 1))(
     'crash where the script fails %s while the others continue, in workers and on one thread alike',
     async (_, failing) => {
       const scenario = scripted(failing)

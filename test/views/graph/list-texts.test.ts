@@ -47,7 +47,7 @@ function collisionsIn(groups) {
   )
 }
 
-test.each(someOf(DECLARATIONS, 2).flatMap(({ name }) => someOf([5, 12], 1).map((nodes) => [name, nodes])))(
+test.each(someOf(DECLARATIONS, 1).flatMap(({ name }) => someOf([5, 12], 1).map((nodes) => [name, nodes])))(
   'no two texts of a list collide: %s with %i nodes',
   async (protocol, nodes) => {
     const run = openLocalRun(defaultScenario(WORKER_REGISTRY, nodes))

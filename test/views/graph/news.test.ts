@@ -19,7 +19,7 @@ import { ringedNode } from '../../../src/views/graph/layers/outlines.ts'
 import { hopArrows } from '../../../src/views/graph/layers/past-messages.ts'
 import { keyRow, linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
-import { IS_FULL, share, slowTest } from '../../support/cases.ts'
+import { IS_FULL, share, slowTest, someOf } from '../../support/cases.ts'
 import { drawCluster, drawGraph, SCREENS, textsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -130,7 +130,7 @@ async function openAt(tick, raw) {
 const pairsOf = (messages) => messages.map(({ from, to }) => `${from}>${to}`)
 const wordsIn = ({ scene }) => textsOf(flattenScene(scene))
 
-test.each(PROTOCOLS)('a crash under loss has true news with %s', async (protocol) => {
+test.each(someOf(PROTOCOLS, 2))('a crash under loss has true news with %s', async (protocol) => {
   const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
   const run = await openAt(0, { protocol, nodes: 8, params, actions: [loss(10), { ...KILL, at: 100 }] })
   let arrows = 0

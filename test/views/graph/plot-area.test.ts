@@ -158,7 +158,7 @@ test.each([
 describe.each(someOf(Object.keys(ROOMS), 1))('at %s', (name) => {
   const viewport = ROOMS[name]
 
-  test.each(['0,1', '1,2', '2,3', '0,2', '3'])(
+  test.each(someOf(['0,1', '1,2', '2,3', '0,2', '3'], 2))(
     'five nodes have tables, also with %s cut off',
     async (members) => {
       const run = await open(5, { kind: 'partition', members })

@@ -15,6 +15,7 @@ import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
 import { keyRow } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { drawSentence, FULL_CARD, SHORT_CARD } from '../../../src/views/graph/tables/sentence-card.ts'
+import { someOf } from '../../support/cases.ts'
 import { drawCluster, drawGraph, labelsAt, labelsOf, SCREENS, textsIn, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -202,7 +203,7 @@ describe('the links of the focus member', () => {
     expect(curvesIn(picture)).toMatchObject([{ ink: 'bar', dash: [], points: { length: 6 * 4 } }])
   })
 
-  test.each([5, 12, 24])('are never dashed or dotted among %i nodes', async (nodes) => {
+  test.each(someOf([5, 12, 24], 1))('are never dashed or dotted among %i nodes', async (nodes) => {
     for (const [tick, raw] of [
       [520, { ...SWIM, actions: [{ ...KILL, at: 400 }] }],
       [130, { params: { ...PARAMS, tFailMs: 300 } }],
@@ -224,11 +225,16 @@ test('one of the crosses among the calls says “lost”, but only at rest', asy
   expect(countIn(await drawGraph(run))).toBe(0)
 })
 
-test.each([
-  ['a table', 5, SCREENS.laptop, /ping failed/],
-  ['a card', 12, SCREENS.laptop, /its own ping failed/],
-  ['a short card', 12, SCREENS.phone, /ping failed/],
-])('the node whose own probe began a suspicion says so with %s', async (_, nodes, screen, words) => {
+test.each(
+  someOf(
+    [
+      ['a table', 5, SCREENS.laptop, /ping failed/],
+      ['a card', 12, SCREENS.laptop, /its own ping failed/],
+      ['a short card', 12, SCREENS.phone, /ping failed/],
+    ],
+    1,
+  ),
+)('the node whose own probe began a suspicion says so with %s', async (_, nodes, screen, words) => {
   for (const kind of ['kill', 'freeze']) {
     const run = await withCardsAt(560, { ...SWIM, nodes, actions: [{ ...KILL, at: 400, kind }] })
     const onsets = range(run.trace.rounds)
@@ -318,20 +324,25 @@ describe('purple', () => {
     expect(new Set(range(12).map(shade)).size).toBeGreaterThan(1)
   })
 
-  test.each([
-    ['a crash', 100, { actions: [KILL] }],
-    ['a crash among five', 100, { nodes: 5, actions: [KILL] }],
-    ['a pause', 100, { actions: [{ ...KILL, kind: 'freeze' }] }],
-    ['false positives', 130, { params: HASTY }],
-    ['a partition', 100, { actions: [SPLIT] }],
-    ['SWIM, in which nothing spreads', 240, SWIM],
-    [
-      'SWIM after a refutation',
-      900,
-      { ...SWIM, actions: [{ at: 240, kind: 'freeze', node: 3, forTicks: 100 }] },
-    ],
-    ['SWIM’s probe', 330, { ...SWIM, actions: [{ ...KILL, at: 240 }] }],
-  ])('is on no node with %s', async (_, tick, raw) => {
+  test.each(
+    someOf(
+      [
+        ['a crash', 100, { actions: [KILL] }],
+        ['a crash among five', 100, { nodes: 5, actions: [KILL] }],
+        ['a pause', 100, { actions: [{ ...KILL, kind: 'freeze' }] }],
+        ['false positives', 130, { params: HASTY }],
+        ['a partition', 100, { actions: [SPLIT] }],
+        ['SWIM, in which nothing spreads', 240, SWIM],
+        [
+          'SWIM after a refutation',
+          900,
+          { ...SWIM, actions: [{ at: 240, kind: 'freeze', node: 3, forTicks: 100 }] },
+        ],
+        ['SWIM’s probe', 330, { ...SWIM, actions: [{ ...KILL, at: 240 }] }],
+      ],
+      3,
+    ),
+  )('is on no node with %s', async (_, tick, raw) => {
     const run = await openAt(tick, raw)
     for (const arrange of ['links', 'age']) {
       run.viewState.set({ arrange })

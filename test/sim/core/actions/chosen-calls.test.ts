@@ -7,7 +7,7 @@ import { scheduleOf } from '../../../../src/sim/core/actions/schedule.ts'
 import { readScenario } from '../../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { INVARIANTS } from '../../../../src/sim/invariants/registry.ts'
-import { slowTest } from '../../../support/cases.ts'
+import { slowTest, someOf } from '../../../support/cases.ts'
 import { drawListingCase, protocolListingOf } from '../../../support/listings.ts'
 import { digestOf, hear, play, scenarioOf } from '../../../support/play.ts'
 import { share } from '../../../support/sample.ts'
@@ -55,7 +55,7 @@ describe.each(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum',
   },
 )
 
-describe.each(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum'])(
+describe.each(someOf(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum'], 2))(
   'only my calls in %s',
   (protocol) => {
     test('silence the other nodes for one round', () => {

@@ -48,7 +48,7 @@ test('a node restarted twice in one tick remembers the process before both', () 
   expect(found).toEqual(expected)
 })
 
-for (const { name, scenario } of someOf(stressCasesOf('swim'), 9))
+for (const { name, scenario } of someOf(stressCasesOf('swim'), 4))
   test(`compact SWIM matches plain SWIM: ${name}`, () => expectEquivalent(scenario()))
 
 test('compact Serf gossips the members that left and were reaped like plain Serf', () => {
