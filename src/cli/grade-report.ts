@@ -8,7 +8,7 @@ import type { Messages } from '../locales/index.ts'
 import { writeFragment } from '../session/share/link.ts'
 import { showControls } from '../sim/core/input/control-characters.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
+import { scriptDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { unchangedTemplate } from '../sim/script/templates.ts'
 import { findWarnings } from '../sim/script/warnings.ts'
@@ -65,7 +65,7 @@ export function rowOf(file: string, scenario: Scenario, grade: Grade, t: Message
     link: failure ? linkTo(failure) : null,
   }))
   const text = scenario.code?.text ?? ''
-  const warnings = findWarnings(text, scenarioDeclaration(scenario, LOCAL_REGISTRY))
+  const warnings = findWarnings(text, scriptDeclaration(scenario, LOCAL_REGISTRY))
   return {
     file,
     passed: grade.passed,

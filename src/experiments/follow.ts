@@ -5,7 +5,7 @@
 
 import { absentNodes } from '../sim/core/actions/schedule.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
+import { scriptDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
 import { compileProtocol } from '../sim/script/compile-protocol.ts'
@@ -32,7 +32,7 @@ export function followNode(
   node: number,
   tick: number,
 ): object | 'idle' | 'not-running' {
-  const protocol = scenarioDeclaration(scenario, LOCAL_REGISTRY)
+  const protocol = scriptDeclaration(scenario, LOCAL_REGISTRY)
   const { ticksPerRound } = scenario.params
   const found: ReplayedCall[] = []
   const listener: CallListener = (call, state, env) => {

@@ -4,6 +4,7 @@
  */
 
 import { FIXED_TIMEOUTS_EDITION } from '../migrations/default-timeouts.ts'
+import { LONG_TICKS_EDITION } from '../migrations/former-defaults.ts'
 import { parametersOf, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, Params } from '../sim/core/parameters/parameter.ts'
 import { RULES_EDITION } from '../sim/core/records/digest.ts'
@@ -14,11 +15,8 @@ import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { attempt, check, childOf, errorAt, type Field, MAX_WARNINGS } from './field.ts'
 import { cleanNumber } from './values.ts'
 
-/** The last edition in which the φ presets had long ticks. */
-export const FORMER_EDITION = 6
-
 /** The editions for which a file that names none may have been written. Of its defaults, only the φ presets differ between them. */
-export const EARLIER_EDITIONS = [FORMER_EDITION, FIXED_TIMEOUTS_EDITION]
+export const EARLIER_EDITIONS = [LONG_TICKS_EDITION, FIXED_TIMEOUTS_EDITION]
 
 /** One reading of a scenario. The clean form has the actions in the order of the file. */
 export interface TimedScenario {
@@ -93,7 +91,7 @@ export function warnOfChangedTimes(changes: readonly ChangedTime[], current = RU
     const earlier = warnings.filter(({ code }) => code === 'two-editions')
     if (earlier.length === MAX_WARNINGS) return
     if (earlier.some(({ values }) => values.path === field.path)) continue
-    const details = { formerMs, currentMs, former: FORMER_EDITION, current }
+    const details = { formerMs, currentMs, former: LONG_TICKS_EDITION, current }
     warnings.splice(earlier.length, 0, errorAt(field, 'two-editions', details))
   }
 }

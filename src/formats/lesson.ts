@@ -3,7 +3,7 @@
  * go without a question. The texts are never treated as HTML.
  */
 import { withFormerPreset } from '../migrations/comparisons.ts'
-import { IMPLIED_EDITION } from '../migrations/default-timeouts.ts'
+import { IMPLIED_EDITION, WHOLE_ANSWERS_EDITION } from '../migrations/editions.ts'
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
 import { FURTHEST_TICK, STEPPING, type Stepping } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
@@ -207,7 +207,7 @@ function readQuestion(
       answered: isRecord(answered.value) ? readEvent(answered, nodes) : readTick(answered, asked + 1),
     }),
     ...readView(fields.view, views),
-    ...(isGiven(fields.display) && { display: readDisplay(fields.display, nodes, registry, rules) }),
+    ...(isGiven(fields.display) && { display: readDisplay(fields.display, nodes, rules) }),
     ...((isGiven(fields.question) || isGiven(form)) && { question: readFilledText(fields.question) }),
     ...(isGiven(form) && { form: readForm(form, nodes, rules) }),
     ...Object.fromEntries(texts.map((key) => [key, readText(fields[key])])),
@@ -236,7 +236,7 @@ function readEvent(field: Field, nodes: number): NonNullable<QuestionJson['answe
 }
 
 /** As in a saved run, a value that cannot be shown is only a warning. */
-function readDisplay(field: Field, nodes: number, registry: Registry, rules?: number): DisplayJson {
+function readDisplay(field: Field, nodes: number, rules?: number): DisplayJson {
   if (!isRecord(field.value)) {
     warn(field, 'ignored-value')
     return {}
@@ -255,7 +255,7 @@ function readDisplay(field: Field, nodes: number, registry: Registry, rules?: nu
   }
   for (const [key, value] of Object.entries(given))
     if (value !== null && !(key in display)) warn(childOf(field, key), 'ignored-value')
-  const twin = display.twin && withFormerPreset(display.twin, rules, registry)
+  const twin = display.twin && withFormerPreset(display.twin, rules)
   return { ...display, ...(twin && { twin }) } as DisplayJson
 }
 
@@ -296,10 +296,7 @@ function readForm(field: Field, nodes: number, rules: number | undefined): Answe
   }
 }
 
-/** The last edition in which an answer had to be a whole number. */
-const WHOLE_ANSWERS_EDITION = 8
-
-/** In those editions, "1,500" and "1.500" both meant 1500, and they still do. */
+/** While answers were whole numbers, "1,500" and "1.500" both meant 1500, and they still do. */
 function readAnswerNumber(field: Field, minimum: number, maximum: number, rules = IMPLIED_EDITION): number {
   const prefersWhole = rules <= WHOLE_ANSWERS_EDITION
   const spec = { name: field.name, minimum, maximum, decimals: MAX_DECIMALS }

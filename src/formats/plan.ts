@@ -11,6 +11,7 @@ import {
   type SweepPlan,
   unsuitedWarnings,
 } from '../experiments/sweep/plan.ts'
+import { SHORTENED_PRESETS } from '../migrations/former-defaults.ts'
 import { resetsProtocols } from '../migrations/protocol-axis.ts'
 import { LOSS } from '../sim/core/actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
@@ -24,7 +25,6 @@ import { declarationNamed } from '../sim/protocols/registry.ts'
 import {
   changedTimes,
   EARLIER_EDITIONS,
-  FORMER_EDITION,
   readQuietly,
   readRules,
   type TimedScenario,
@@ -81,7 +81,8 @@ export function readWrittenPlan(field: Field, registry: Registry, rules?: number
   const written = readPlanIn(edition, field, registry)
   // A large plan is slow to read twice, and only a preset that has changed gives it a second reading.
   const hasChanged = ({ scenario }: Cell): boolean =>
-    declarationNamed(scenario.protocol)?.presets?.some(({ former }) => former?.(FORMER_EDITION)) ?? false
+    declarationNamed(scenario.protocol)?.presets?.some(({ name }) => SHORTENED_PRESETS.includes(name)) ??
+    false
   if (edition === undefined && written.plan.cells.some(hasChanged)) warnOfFormerPlan(field, registry)
   for (const { code, values } of unsuitedWarnings(written.plan, registry))
     warn(fieldNamed(field, 'measure'), code, values)

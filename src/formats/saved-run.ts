@@ -1,8 +1,8 @@
 /** Reads a saved run that may have been edited by hand, and reports what the page would overlook. */
 
+import { editionIn } from '../migrations/editions.ts'
 import { MAXIMUM_BRANCHES } from '../session/branches.ts'
 import { readSavedRun, type SavedRun } from '../session/share/file.ts'
-import { editionIn } from '../session/share/link.ts'
 import { compactViewState, VIEW_STATE_KEYS } from '../session/view-state.ts'
 import { sameScenario } from '../sim/core/same-scenario.ts'
 import { type Registry, readAction } from '../sim/core/scenario.ts'

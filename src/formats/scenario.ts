@@ -3,7 +3,8 @@
  * `checkScenario` has the simulator validate that and finds the place of the error.
  */
 
-import { readStoredScenario } from '../migrations/default-timeouts.ts'
+import { formerPresetValues } from '../migrations/former-defaults.ts'
+import { readStoredScenario } from '../migrations/scenarios.ts'
 import { isCall } from '../sim/core/actions/chosen-calls.ts'
 import type { Fault } from '../sim/core/actions/fault.ts'
 import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
@@ -18,12 +19,7 @@ import {
   SCENARIO_KEYS,
   type Scenario,
 } from '../sim/core/scenario.ts'
-import {
-  type NamedPreset,
-  presetParams,
-  presetsOf,
-  type RawScenario,
-} from '../sim/core/scenario-variation.ts'
+import { type NamedPreset, presetsOf, type RawScenario } from '../sim/core/scenario-variation.ts'
 import {
   CUSTOM_PROTOCOL,
   customDeclarationOf,
@@ -57,11 +53,19 @@ import {
   warn,
 } from './field.ts'
 import { matchName } from './names.ts'
-import { cleanMembers, cleanNumber, cleanValue, readChoice, readVersion, type TimeBaseOf } from './values.ts'
+import {
+  cleanMembers,
+  cleanNumber,
+  cleanSwitch,
+  cleanValue,
+  readChoice,
+  readVersion,
+  type TimeBaseOf,
+} from './values.ts'
 
 /** `preset` is only a spelling: the clean form has its protocol and parameters instead. */
 export const WRITTEN_SCENARIO_KEYS = [...SCENARIO_KEYS, 'preset'] as const
-export const CODE_KEYS = ['text', 'members', 'declares'] as const
+export const CODE_KEYS = ['text', 'members', 'declares', 'legacy'] as const
 export const DECLARATION_KEYS = ['stamp', 'settings', 'messages'] as const
 export const SETTING_KEYS = ['name', 'default', 'minimum', 'maximum'] as const
 
@@ -135,7 +139,7 @@ export function cleanScenario(
     given ?? childOf(field, 'params', {}),
     declared,
     varied,
-    preset ? presetParams(preset, edition) : {},
+    preset ? { ...preset.params, ...formerPresetValues(preset.name, edition) } : {},
   )
   const kept = new Map(
     [...entries].flatMap(([key, entry]) => (key === 'preset' ? [] : [[key, entry] as const])),
@@ -338,6 +342,7 @@ function cleanCode(field: Field): object {
   if (typeof text.value !== 'string') reject(text, 'not-a-text')
   if (text.value.length > MAX_SCRIPT_LENGTH) reject(text, 'text-too-long', { maximum: MAX_SCRIPT_LENGTH })
   return objectOf(entries, (entry, key) => {
+    if (key === 'legacy') return cleanSwitch(entry.value)
     if (key !== 'members') return key === 'declares' ? cleanDeclaration(entry) : entry.value
     const members = cleanMembers(entry.value)
     // A custom protocol has no built-in behaviour that the other nodes could run.

@@ -189,6 +189,7 @@ const CODE = object<typeof CODE_KEYS>(
       settings: list(SETTING, 0, MAX_SETTINGS),
       messages: list(NAME, 0, MAX_KINDS),
     }),
+    legacy: { type: 'boolean', description: 'Allows the legacy dialect, which a stored run may need.' },
   },
   ['text'],
 )

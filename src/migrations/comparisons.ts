@@ -7,20 +7,34 @@ import {
   type Scenario,
   withoutDefaults,
 } from '../sim/core/scenario.ts'
-import { isVariation, presetsOf, withChanges } from '../sim/core/scenario-variation.ts'
-import { fixedTimeoutsOf, readStoredScenario } from './default-timeouts.ts'
+import { isVariation, withChanges } from '../sim/core/scenario-variation.ts'
+import { fixedTimeoutsOf } from './default-timeouts.ts'
+import { formerPresetValues } from './former-defaults.ts'
+import { readStoredScenario } from './scenarios.ts'
+
+/**
+ * Converts the comparison in a stored view state to the current format. The first format held a single change, or null
+ * for a second run without any action. The view that both runs show was the comparison's `picture`.
+ */
+export function withCurrentComparison<View extends object>(stored: View, { actions }: Scenario): View {
+  const { twin, view, beside, compared } = stored as Record<string, unknown>
+  if (!isRecord(twin)) return stored
+  const { name, value, picture, ...rest } = twin
+  const single = value === null ? { changes: [], without: actions } : { ...rest, changes: [{ name, value }] }
+  const showsPicture = typeof picture === 'string' && !compared && [view, beside].includes('compare')
+  return {
+    ...stored,
+    ...(typeof name === 'string' && { twin: single }),
+    ...(showsPicture && { compared: picture }),
+  }
+}
 
 /** A comparison names its preset, so an older one also needs the values that the preset had then. */
-export function withFormerPreset(
-  comparison: object,
-  rules: number | undefined,
-  { protocols }: Registry,
-): object {
+export function withFormerPreset(comparison: object, rules: number | undefined): object {
   return extendChanges(comparison, (changes) =>
     changes.flatMap((change, index) => {
       const named = isRecord(change) && change.name === 'preset' && change.value
-      const preset = presetsOf(protocols).find(({ name }) => name === named)
-      const former = (rules !== undefined && preset?.former?.(rules)) || {}
+      const former = formerPresetValues(named, rules)
       const later = changes.slice(index + 1).map((one) => isRecord(one) && one.name)
       const missing = Object.entries(former).filter(([name]) => !later.includes(name))
       return [change, ...missing.map(([name, value]) => ({ name, value }))]
@@ -62,7 +76,7 @@ export function withoutFormerTimeout(comparison: Readonly<Record<string, unknown
   return { ...comparison, changes: changes.filter((change) => !change?.isMigrated) }
 }
 
-/** Adds to a comparison's changes. The first format of links held a single one. */
+/** Adds to a comparison's changes. A lesson keeps the first format, with a single one, because its identity covers it. */
 function extendChanges(
   comparison: object,
   extend: (changes: readonly unknown[]) => readonly unknown[],

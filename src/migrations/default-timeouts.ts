@@ -1,14 +1,10 @@
 /** Up to edition 8, a timeout's default was the same for every cluster. What was stored then gets it written out. */
 import type { Params } from '../sim/core/parameters/parameter.ts'
-import type { Result } from '../sim/core/result.ts'
-import { isRecord, type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
+import { isRecord } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
 
 /** The last edition with fixed timeouts. */
 export const FIXED_TIMEOUTS_EDITION = 8
-
-/** The edition of a lesson file or a hand-made run that names none. It never changes, so that their answers hold. */
-export const IMPLIED_EDITION = 8
 
 const FIXED_TIMEOUTS = new Map<unknown, Params>([
   ['timestamps', { tFailMs: 5000 }],
@@ -19,11 +15,6 @@ const FIXED_TIMEOUTS = new Map<unknown, Params>([
   ['central', { tFailMs: 1000 }],
   ['anti-entropy', { tombstoneMs: 10_000 }],
 ])
-
-/** Validates a scenario under the edition that it names, or else under `rules`: that of its link or file. */
-export function readStoredScenario(raw: unknown, registry: Registry, rules?: number): Result<Scenario> {
-  return readScenario(isRecord(raw) ? withFixedTimeouts(raw, rules) : raw, registry, rules)
-}
 
 /** Writes out the timeout that an earlier edition gave the scenario, if it sets none. */
 export function withFixedTimeouts(scenario: RawScenario, rules?: number): RawScenario {

@@ -6,6 +6,7 @@
 import { isRecord } from '../sim/core/scenario.ts'
 import { withoutFormerTimeout } from './comparisons.ts'
 import { FIXED_TIMEOUTS_EDITION, withoutFixedTimeouts } from './default-timeouts.ts'
+import { withoutLegacyMark } from './legacy-scripts.ts'
 
 /** The last rules edition that changes the digest. */
 const LAST_EDITION_IN_NAME = 7
@@ -27,7 +28,7 @@ function stopIdentity(stop: unknown): unknown {
   const { scenario, display } = stop
   return {
     ...stop,
-    scenario: withoutFixedTimeouts(scenario),
+    scenario: withoutLegacyMark(withoutFixedTimeouts(scenario)),
     ...(isRecord(display) &&
       isRecord(display.twin) && { display: { ...display, twin: withoutFormerTimeout(display.twin) } }),
   }

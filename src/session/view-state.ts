@@ -114,10 +114,7 @@ function readArrangement(raw: unknown): Arrangement | undefined {
   return ARRANGEMENTS.find((arrangement) => arrangement === raw)
 }
 
-/**
- * Accepts a comparison in the current or the original link format. `readComparison` validates it when it is
- * used.
- */
+/** Accepts a comparison in any format that `withCurrentComparison` knows. `readComparison` validates it when it is used. */
 function readRawComparison(raw: unknown): object | undefined {
   const { changes, name } = (raw ?? {}) as Readonly<Record<string, unknown>>
   return changes || name ? (raw as object) : undefined
@@ -321,15 +318,12 @@ export function setComparing(viewState: ViewStateStore, isOn: boolean): void {
 
 /** Ensures that the two views differ and that the pair's observer is the selected node. */
 function normalize(viewState: ViewState): ViewState {
-  const { view, beside, selected, pair, twin, compared } = viewState
-  // Older links may have the comparison as their second view, and name the compared view in `twin.picture`.
+  const { view, beside, selected, pair } = viewState
   const isComparing = view === COMPARE || beside === COMPARE
-  const picture = isComparing ? readView((twin as { readonly picture?: unknown } | null)?.picture) : null
   return {
     ...viewState,
     view: isComparing ? COMPARE : view,
     beside: isComparing || beside === view ? null : beside,
-    compared: compared ?? picture ?? null,
     pair: pair?.observer === selected ? pair : null,
     hideTruth: viewState.hideTruth && viewState.observer !== null,
   }

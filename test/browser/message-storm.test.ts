@@ -34,7 +34,7 @@ test('a storm in the first round leaves the page usable', async ({ page }) => {
   await expect(page.locator('.code')).toBeVisible()
 })
 
-test('a storm of long strings in the language of 1.3.0 ends before the memory does', async ({ page }) => {
+test('a storm of long strings in a legacy script ends before the memory does', async ({ page }) => {
   const text = `let memberList = perMember(ABSENT)
     let beliefs = perMember(UNKNOWN)
     function onRound() {
@@ -44,12 +44,16 @@ test('a storm of long strings in the language of 1.3.0 ends before the memory do
     }
     function onMessage(from, kind, body) { for (const to of neighbours()) send(to, 'm', body, 8) }`
   await openPage(page)
-  await call(page, 'load', { protocol: 'own', nodes: 5, code: { text, declares: { messages: ['m'] } } })
+  await call(page, 'load', {
+    protocol: 'own',
+    nodes: 5,
+    code: { text, legacy: true, declares: { messages: ['m'] } },
+  })
   await expect(call(page, 'step', 20)).rejects.toThrow('Messages are multiplying')
 })
 
-/** Its 6,000 messages are estimated at 2.4 GB, but share their strings. */
-const SHARED_STRINGS = {
+/** Each node answers four messages at once, with replies that are estimated at 0.4 MB but share their strings. */
+const withReplies = (count: number) => ({
   protocol: 'own',
   nodes: 5,
   params: { latencyMinTicks: 4, latencyMaxTicks: 4 },
@@ -59,12 +63,14 @@ const SHARED_STRINGS = {
       let beliefs = perMember(UNKNOWN)
       const list = []
       function start() { for (const i of range(400)) list.push(i + '${'x'.repeat(990)}') }
-      function onRound() { if (round() === 2) for (const to of neighbours()) send(to, 'ask', list, 8) }
-      function onMessage(from, kind) { if (kind === 'ask') for (const i of range(300)) send(from, 'm', list, 8) }`,
+      function onRound() { if (round() === 2) for (const to of neighbours()) send(to, 'ask', 0, 8) }
+      function onMessage(from, kind) { if (kind === 'ask') for (const i of range(${count})) send(from, 'm', list, 8) }`,
   },
-}
+})
+/** No worker exceeds the limit alone, but the five may do so together. */
+const SHARED_STRINGS = withReplies(300)
 
-test('a person is asked before a legacy script may fill the memory, and can continue', async ({ page }) => {
+test('a person is asked before a script may fill the memory, and can continue', async ({ page }) => {
   const scenario = SHARED_STRINGS
   await openPage(page, `/#run=${Buffer.from(JSON.stringify({ scenario, tick: 50 })).toString('base64url')}`)
   await expect(noticeOf(page)).toContainText('the tab may run out of memory', { timeout: 60_000 })
@@ -153,15 +159,17 @@ test('an experiment says that its messages multiply', async ({ page }) => {
   await expect(noticeOf(page)).toBeVisible()
 })
 
-test('an experiment asks before a legacy script may fill the memory, and can continue', async ({ page }) => {
+test('an experiment asks before a script may fill the memory, and can continue', async ({ page }) => {
+  // One run fits, but two at once may not.
+  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }))
   const plan = {
-    scenario: SHARED_STRINGS,
+    scenario: withReplies(150),
     measure: 'noticing',
-    across: { name: 'nodes', values: [5] },
+    across: { name: 'seed', values: [1, 2] },
     trials: 1,
   }
   await page.goto(`/#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
   await expect(noticeOf(page)).toContainText('the tab may run out of memory', { timeout: 60_000 })
   await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click()
-  await expect(page.getByText('1 run, done.')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('2 runs, done.')).toBeVisible({ timeout: 60_000 })
 })

@@ -20,12 +20,9 @@ function factsUnder(declaration: Declaration, given: Params): string[] {
   const checked = declaration.check(params)
   const hooks = ['canReply', 'streams', 'removes', 'names', 'checkTiming', 'gossipTiming'] as const
   return [
-    ...declaration.parameters.map(({ name, applies, former }) => {
-      const once = former
-        ? ` (in editions 1 to 5: ${[1, 2, 3, 4, 5].map((rules) => former(rules, params))})`
-        : ''
-      return `${name} ${params[name]}${once}${applies && !applies(params) ? ' (idle)' : ''}`
-    }),
+    ...declaration.parameters.map(
+      ({ name, applies }) => `${name} ${params[name]}${applies && !applies(params) ? ' (idle)' : ''}`,
+    ),
     `sends ${kindsInUse(declaration, params).map(({ name }) => name)}`,
     ...hooks.map((what) => `${what} ${inWords(declaration[what]?.(params))}`),
     checked.ok ? 'allowed' : `refused ${inWords(checked.error)}`,

@@ -15,7 +15,7 @@ import STORED from './stored-7e0d65e7.json'
 const opened = (json, kind = 'run') =>
   readFragment(writeLink(kind, JSON.stringify(json)), LOCAL_REGISTRY).value
 const secondRunOf = (scenario, twin) =>
-  comparisonScenario(scenario, readComparison(twin, scenario, LOCAL_REGISTRY), LOCAL_REGISTRY).value
+  comparisonScenario(scenario, readComparison(twin, LOCAL_REGISTRY), LOCAL_REGISTRY).value
 const lessonAt = (address) => readCustomLessonFragment(address, LOCAL_REGISTRY).value
 
 test.each([

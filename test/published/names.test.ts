@@ -11,7 +11,7 @@ const WITH_UNDEFINED = '6f7623c461de66fb'
 const BUILT_INS = [...CONSTANTS.keys(), ...Object.keys(STANDARD_FUNCTIONS)]
 const NAMES = [...new Set(BUILT_INS.map((name) => name.replace('new ', '').split('.')[0]))]
 
-const digestOf = (scenario) => simulate(scenario, { rounds: 5 }).digest
+const digestOf = (scenario) => simulate({ ...scenario, rules: 8 }, { rounds: 5 }).digest
 
 /** The saved scenario, with another expression for its value, more code at the end, and other settings. */
 function variant(value: string, more: string, settings: readonly string[] = []) {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readScenario } from '../../src/sim/core/scenario.ts'
+import { readStoredScenario } from '../../src/migrations/scenarios.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { slowTest } from '../support/cases.ts'
@@ -11,7 +11,7 @@ import { protocolListingOf } from '../support/listings.ts'
 const RELEASED_REDIS = readFileSync(join(import.meta.dirname, 'redis-listing-ef7b05c8.txt'), 'utf8')
 
 function outcomeOf(written: object, rounds: number, rules?: number) {
-  const read = readScenario(written, LOCAL_REGISTRY, rules)
+  const read = readStoredScenario(written, LOCAL_REGISTRY, rules)
   if (!read.ok) throw new Error(JSON.stringify(read.error))
   const engine = createLocalEngine({ scenario: read.value, registry: LOCAL_REGISTRY })
   const digest = engine.run(rounds * read.value.params.ticksPerRound).at(-1)?.digest

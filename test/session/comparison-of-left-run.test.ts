@@ -11,9 +11,7 @@ async function comparing(name: string, value: number) {
   const twin = { changes: [{ name, value }], without: [], also: [], both: true }
   await run.compare(twin)
   const { scenario } = run.store.get()
-  expect(comparisonScenario(scenario, readComparison(twin, scenario, run.registry), run.registry).ok).toBe(
-    true,
-  )
+  expect(comparisonScenario(scenario, readComparison(twin, run.registry), run.registry).ok).toBe(true)
   return { run, twin }
 }
 

@@ -16,7 +16,7 @@ const chosen: ViewState = {
   language: 'zh',
   clicker: 'event',
   goal: 400,
-  twin: { name: 'tFailMs', value: 2000 },
+  twin: { changes: [{ name: 'tFailMs', value: 2000 }] },
   step: { position: 33.25, step: 4 },
   focus: 2,
   compared: 'spread',
@@ -165,10 +165,8 @@ describe('compare mode', () => {
     expect(store.get()).toMatchObject({ view: 'spread', compared: null })
   })
 
-  test('opens from older links', () => {
+  test('is never the second view', () => {
     const store = createViewState({ view: 'graph' })
-    store.open({ view: 'compare', twin: { ...twin, picture: 'events' } })
-    expect(store.get()).toMatchObject({ view: 'compare', compared: 'events' })
     store.open({ beside: 'compare', twin })
     expect(store.get()).toMatchObject({ view: 'compare', beside: null, compared: null })
     store.open({ view: 'matrix', twin })

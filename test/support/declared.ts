@@ -1,7 +1,9 @@
+import { withFormerDefaults } from '../../src/migrations/former-defaults.ts'
 import type { Fault } from '../../src/sim/core/actions/fault.ts'
 import { parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
 import { type Parameter, type Params, readParams } from '../../src/sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 
 /** Returns what links and files rely on, as plain data: a number's unit and bounds, or a choice's options. */
 function rangeOf(parameter: Parameter): unknown {
@@ -20,10 +22,11 @@ function settingsToTry(declared: readonly Parameter[]): Params[] {
 }
 
 /** Returns a protocol's parameter ranges, and each parameter's value and relevance under minimal settings. */
-export function declaredOf(protocol: Declaration, rules?: number): object {
+export function declaredOf(protocol: Declaration, rules: number): object {
   const declared = parametersOf(protocol)
   const valuesFor = (given: Params): Params => {
-    const read = readParams(declared, given, rules)
+    const stored = withFormerDefaults({ protocol: protocol.name, params: given }, rules, LOCAL_REGISTRY)
+    const read = readParams(declared, stored.params as Params)
     return read.ok ? read.value : {}
   }
   const usual = valuesFor({})

@@ -4,6 +4,7 @@
  * The next frame with that link offers it, and does not open it unasked, because the host expects its own run.
  */
 
+import { withOlderVisits } from '../../migrations/older-visits.ts'
 import { pageSettings } from '../../session/page-parts.ts'
 import type { SessionHandle } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
@@ -11,7 +12,6 @@ import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage/
 import { digestOfText } from '../../sim/core/records/digest.ts'
 import type { Page } from '../page.ts'
 import { type Route, routeUrl, waitForLessonToClose } from '../route.ts'
-import { withOlderVisits } from './older-visits.ts'
 
 interface FrameBackup {
   readonly key: string
@@ -131,7 +131,9 @@ async function restoreBackup({ run, route }: Page, key: string): Promise<boolean
   }
   // The backup may come from a frame with other controls or another language.
   const viewState = { ...saved.value.viewState, ...pageSettings(run.viewState.get()) }
-  const whole = visits ? { ...saved.value, visits } : withOlderVisits(saved.value, place.lesson !== null)
+  const whole = visits
+    ? { ...saved.value, visits }
+    : withOlderVisits(saved.value, place.lesson !== null, readTabValue)
   const opened = await run.openSaved({ ...whole, viewState })
   if (opened.ok) route.navigate(place)
   return opened.ok

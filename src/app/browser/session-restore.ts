@@ -1,15 +1,16 @@
 /** Saves the run for a reload or a return to the page, and restores it then. */
 
+import { withOlderVisits } from '../../migrations/older-visits.ts'
 import { checkBranchLimit, rootBranch } from '../../session/branches.ts'
 import { defaultScenario } from '../../session/default-scenario.ts'
 import { pageSettings } from '../../session/page-parts.ts'
 import { megabytesToConfirm } from '../../session/samples/limits.ts'
 import { peek, type RunHandle } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
+import { readTabValue } from '../../session/storage/storage.ts'
 import { ok } from '../../sim/core/result.ts'
 import type { Page } from '../page.ts'
 import { setUpFrameBackup } from './frame-backup.ts'
-import { withOlderVisits } from './older-visits.ts'
 import { openPastedLinks } from './pasted-link.ts'
 import { clearTabSnapshot, type TabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
 
@@ -86,7 +87,9 @@ export function setUpSessionRestore(page: Page, snapshot: TabSnapshot | null): S
 async function restoreBranches({ run, route }: Page, { file, visits }: TabSnapshot): Promise<unknown> {
   const read = file ? run.reportError(parseRunFile(file, run.loadRegistry)) : ok(run.saved())
   if (!read.ok) return
-  const saved = visits ? { ...read.value, visits } : withOlderVisits(read.value, route.get().lesson !== null)
+  const saved = visits
+    ? { ...read.value, visits }
+    : withOlderVisits(read.value, route.get().lesson !== null, readTabValue)
   return file || saved.visits?.length ? run.openSaved(saved, true) : run.opened
 }
 

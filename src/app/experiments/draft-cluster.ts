@@ -1,7 +1,7 @@
 /** Reads a draft's cluster as its axes vary it. Unlike a plan's cells, this works while a field is invalid. */
 
 import { applyAxes, CLUSTER } from '../../experiments/sweep/axes.ts'
-import { withFixedTimeouts } from '../../migrations/default-timeouts.ts'
+import { migrateScenario } from '../../migrations/scenarios.ts'
 import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { isSteady } from '../../sim/core/actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
@@ -44,11 +44,11 @@ export function draftCellsOf(draft: PlanDraft, name: ClusterName, registry: Regi
 function cellOf(raw: RawScenario, registry: Registry): DraftCell | undefined {
   const protocol = protocolOf(raw, registry)
   if (!protocol) return undefined
-  const stored = withFixedTimeouts(raw).params
+  const stored = migrateScenario(raw, registry).params
   const nodes = Number(raw.nodes ?? DEFAULT_NODES)
   const declared = parametersOf(protocol)
   const given = withDefaultTimeouts(declared, (isRecord(stored) ? stored : {}) as Params, nodes)
-  const params = fillDefaults(declared, given, Number(raw.rules))
+  const params = fillDefaults(declared, given)
   const steady = actionsOf(raw).find(isSteady)
   // The action may leave its percentage to the default.
   const read = readAction(steady, { faults: registry.faults, nodes })

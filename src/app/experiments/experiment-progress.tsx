@@ -1,8 +1,10 @@
 /** The progress bar and controls of an experiment. */
+
 import { type ReactNode, useState } from 'react'
 import { haveOwnSeeds, missingOutcomes } from '../../experiments/sweep/block.ts'
 import { experimentsIn } from '../../locales/experiments.ts'
 import { measureIn } from '../../locales/measure.ts'
+import { LABEL_TAKEN_FROM } from '../../migrations/result-keys.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
@@ -89,13 +91,6 @@ export function ExperimentProgress({ progress }: Props) {
       )}
     </div>
   )
-}
-
-/** By outcome, the older one that had its label up to release 1.2.0. */
-const LABEL_TAKEN_FROM: Readonly<Record<string, string>> = {
-  allDetected: 'allSuspicion',
-  firstDetected: 'firstSuspicion',
-  falsePositives: 'falseAlarms',
 }
 
 /** Says how the results of an earlier version differ, and offers to bring them up to date. */

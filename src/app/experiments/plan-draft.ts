@@ -7,8 +7,9 @@ import { CLUSTER } from '../../experiments/sweep/axes.ts'
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { measuresFor } from '../../experiments/sweep/measures.ts'
 import type { Axis } from '../../experiments/sweep/plan.ts'
-import { readStoredScenario } from '../../migrations/default-timeouts.ts'
+import { withStoredPreset } from '../../migrations/former-defaults.ts'
 import { resetsProtocols } from '../../migrations/protocol-axis.ts'
+import { readStoredScenario } from '../../migrations/scenarios.ts'
 import { PRESET, PROTOCOL } from '../../model/race/describe-change.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { defaultScenario } from '../../session/default-scenario.ts'
@@ -18,7 +19,7 @@ import { TOPOLOGY } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { checkSupported, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
-import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
+import { type RawScenario, withValue } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 
 export interface PlanDraft {
@@ -201,7 +202,8 @@ function withoutVarying(draft: PlanDraft, { name, values }: Axis, registry: Regi
   if (name === 'seed') return { ...draft, seed: Number(value) }
   return clusterNamesOf(draft).reduce((changed, one) => {
     const cluster = clusterOf(draft, one)
-    const fixed = name === PRESET ? withPreset(cluster, value, registry) : withValue(cluster, name, value)
+    const fixed =
+      name === PRESET ? withStoredPreset(cluster, value, registry) : withValue(cluster, name, value)
     return withCluster(changed, one, fixed ?? cluster)
   }, draft)
 }

@@ -106,7 +106,7 @@ function useIsPaired(run: RunHandle): boolean {
   const twin = useViewState(run, (viewState) => viewState.twin)
   const scenario = useRun(run, (state) => state.scenario)
   const isValid = useMemo(() => {
-    const comparison = readComparison(twin, scenario, run.registry)
+    const comparison = readComparison(twin, run.registry)
     return (
       comparison !== null && !comparison.brief && comparisonScenario(scenario, comparison, run.registry).ok
     )

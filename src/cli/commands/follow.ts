@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { followNode, TIMEOUT_ROUNDS } from '../../experiments/follow.ts'
 import { describeDiagnostic } from '../../formats/script-errors.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { scenarioDeclaration, scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
+import { scriptDeclaration, scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { listingRequirements, scriptOf } from '../../sim/script/listings/registry.ts'
 import { compile } from '../../sim/script/program.ts'
@@ -48,7 +48,7 @@ function scriptToTrace(scenario: Scenario, node: number): string {
     throw new CliError(
       `Node ${node} runs the built-in protocol, so it has no script to trace. The scenario's script runs on ${code.members}.`,
     )
-  const compiled = compile(text, scenarioDeclaration(scenario, LOCAL_REGISTRY))
+  const compiled = compile(text, scriptDeclaration(scenario, LOCAL_REGISTRY))
   if (compiled.ok) return text
   throw new CliError(
     `The scenario's script does not compile. ${compiled.diagnostics.map(describeDiagnostic).join(' ')}`,

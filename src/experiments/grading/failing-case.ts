@@ -1,7 +1,7 @@
 /** Turns a test's finding into a case that can be shown: its story, and the step that decided it. */
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { scriptDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { createCallReplay } from '../../sim/engine/traced/call-replay.ts'
 import { hasParallelLists } from '../../sim/script/explain/member-tables.ts'
@@ -43,7 +43,7 @@ export function explainFinding(scenario: Scenario, finding: Finding): FailingCas
 
 function createReplay(scenario: Scenario): Case['replay'] {
   const replay = createCallReplay(scenario, LOCAL_REGISTRY)
-  const script = { text: scenario.code?.text ?? '', base: scenarioDeclaration(scenario, LOCAL_REGISTRY) }
+  const script = { text: scenario.code?.text ?? '', base: scriptDeclaration(scenario, LOCAL_REGISTRY) }
   return ({ id, member }, inspect) => {
     let result: ReturnType<typeof inspect> | null = null
     replay.visit(id, (call, state, env) => {

@@ -1,7 +1,8 @@
 /** Builds the scenario of a plan's cell from one value of each axis. */
 
-import { readStoredScenario } from '../../migrations/default-timeouts.ts'
+import { withStoredPreset } from '../../migrations/former-defaults.ts'
 import { resetsProtocols } from '../../migrations/protocol-axis.ts'
+import { readStoredScenario } from '../../migrations/scenarios.ts'
 import { translateAction } from '../../session/comparison/comparison.ts'
 import { NETWORK, paramsForProtocol, pickParams } from '../../session/rerun/other-protocol.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
@@ -9,13 +10,8 @@ import { LATENCY, parametersOf, TOPOLOGY } from '../../sim/core/parameters/clust
 import { hasGrowingDefault } from '../../sim/core/parameters/timeouts.ts'
 import { findProtocol } from '../../sim/core/protocol.ts'
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
-import { isRecord, type Registry, readScenario } from '../../sim/core/scenario.ts'
-import {
-  type RawScenario,
-  type Variation,
-  withPreset,
-  withValues,
-} from '../../sim/core/scenario-variation.ts'
+import { isRecord, type Registry } from '../../sim/core/scenario.ts'
+import { type RawScenario, type Variation, withValues } from '../../sim/core/scenario-variation.ts'
 import { PAGE_REGISTRY } from '../../sim/engine/browser-registry.ts'
 
 /** The axis whose values name the plan's `clusters`. */
@@ -46,7 +42,7 @@ export function applyAxes(
   }
   written = { rules, ...written }
   for (const { value } of given.filter(({ name }) => name === 'preset')) {
-    const set = withPreset(written, value, registry)
+    const set = withStoredPreset(written, value, registry)
     if (set === null) {
       const protocol =
         registry.protocols.find(({ name }) => name === written.protocol) ?? registry.protocols[0]
@@ -92,7 +88,7 @@ function protocolCell(
     ...(variesLatency && pickParams(base.value.params, LATENCY)),
   }
   const bare = { ...shared, protocol, params, actions: [] }
-  const read = readScenario(bare, registry)
+  const read = readStoredScenario(bare, registry)
   if (!read.ok) return bare
   // A protocol that keeps its own latency may have ticks of another length.
   const actions = base.value.actions.flatMap(

@@ -3,15 +3,15 @@
  * the only input, so it gives the same numbers on any machine with any number of threads.
  */
 
-import { readStoredScenario } from '../../migrations/default-timeouts.ts'
-import { LATER_PARAMETERS } from '../../sim/core/parameters/later-parameters.ts'
+import { withoutLaterDefaults } from '../../migrations/result-keys.ts'
+import { readStoredScenario } from '../../migrations/scenarios.ts'
 import { type ParameterValue, readInteger } from '../../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { digestOfText, RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { abbreviateValue, err, type InputError, ok, type Result } from '../../sim/core/result.ts'
 import { isRecord, type Registry, readEdition, type Scenario } from '../../sim/core/scenario.ts'
 import type { RawScenario } from '../../sim/core/scenario-variation.ts'
-import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { applyAxes, type Base } from './axes.ts'
 import type { Measure } from './measure.ts'
 import { MEASURES, measuresFor } from './measures.ts'
@@ -202,11 +202,4 @@ function sizeOf({ actions, code }: RawScenario): number {
     // It is nested too deeply for the stack.
     return Number.POSITIVE_INFINITY
   }
-}
-
-/** Leaves later parameters out of a key while they have their defaults, so that stored results still match. */
-function withoutLaterDefaults(this: unknown, key: string, value: unknown): unknown {
-  const isBuiltIn = key === 'params' && isRecord(this) && this.protocol !== CUSTOM_PROTOCOL
-  if (!isBuiltIn || !isRecord(value)) return value
-  return Object.fromEntries(Object.entries(value).filter(([name, one]) => LATER_PARAMETERS.get(name) !== one))
 }

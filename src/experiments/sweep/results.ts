@@ -1,7 +1,8 @@
 /** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
+import { asKeyedIn } from '../../migrations/result-keys.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import { isRecord, type Registry, readEdition, type Scenario } from '../../sim/core/scenario.ts'
+import { isRecord, type Registry, readEdition } from '../../sim/core/scenario.ts'
 import { type BlockResult, blocksInCell, TRIALS_PER_BLOCK } from './block.ts'
 import { MAX_TOTAL_TRIALS, planKey, planText, readPlan, type SweepPlan } from './plan.ts'
 
@@ -65,28 +66,9 @@ export function readResults(text: string, registry: Registry): Result<Results> {
   return ok({ text: planText(raw.value, rules), plan: plan.value, found: current })
 }
 
-/** By protocol and parameter, the edition that added it. */
-const ADDED_IN: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  swim: {
-    reapLeft: 5,
-    conflictVote: 5,
-    coordinates: 5,
-    tcpPackets: 6,
-    rejoinMs: 6,
-    reconnectAll: 6,
-    leftTimeoutMs: 6,
-  },
-  phi: { monitors: 5, seedGossip: 6, digestExchange: 6, rememberRemoved: 6 },
-  redis: { redisVersion: 6 },
-}
-
-/** Returns the key that a plan had in an edition. A key covers every parameter, so a new one changes it. */
+/** Returns the key that a plan had in an edition. */
 function keyInEdition(rules: number, plan: SweepPlan): string {
-  const cells = plan.cells.map(({ scenario, ...cell }) => {
-    const added = ADDED_IN[scenario.protocol] ?? {}
-    const params = Object.entries(scenario.params).filter(([name]) => (added[name] ?? 0) <= rules)
-    return { ...cell, scenario: { ...scenario, params: Object.fromEntries(params) as Scenario['params'] } }
-  })
+  const cells = plan.cells.map(({ scenario, ...cell }) => ({ ...cell, scenario: asKeyedIn(rules, scenario) }))
   return planKey({ ...plan, cells })
 }
 

@@ -20,8 +20,8 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
   'assigns-in-condition': () => 'This condition assigns a value. To compare, write `===`.',
   'early-send': () => 'A node cannot send while it starts. Send this in `onRound`.',
   'in-list': (_, list) => `\`in\` looks for an index. To look for a value, write \`${list}.includes(…)\`.`,
-  'unset-variable': (name) =>
-    `Give \`${name}\` a value, as in \`let ${name} = null\`. Without one it is \`null\` or \`undefined\`, depending on the rest of the script.`,
+  'unset-variable': (name, isLegacy) =>
+    `Give \`${name}\` a value, as in \`let ${name} = null\`. ${isLegacy ? 'In this older script it starts as `null`, but after any edit as `undefined`.' : 'Without one it is `undefined`, not `null`.'}`,
   'list-of-ids': () =>
     '`memberList` is not a list of ids. It has a number under each member’s id, such as `{ 0: 1250, 3: 1000 }`. Write `memberList[id] = Date.now()` and `delete memberList[id]`.',
   'own-beliefs': (_, names) =>

@@ -17,8 +17,8 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
   'assigns-in-condition': () => '这个条件是赋值。比较请用 `===`。',
   'early-send': () => '节点启动时不能发送消息。请在 `onRound` 中发送。',
   'in-list': (_, list) => `\`in\` 查找的是下标。查找值请用 \`${list}.includes(…)\`。`,
-  'unset-variable': (name) =>
-    `请给 \`${name}\` 赋初值，例如 \`let ${name} = null\`。否则它是 \`null\` 还是 \`undefined\`，取决于其余代码。`,
+  'unset-variable': (name, isLegacy) =>
+    `请给 \`${name}\` 赋初值，例如 \`let ${name} = null\`。${isLegacy ? '在这段旧代码中它起初是 `null`，但代码一经修改就是 `undefined`。' : '否则它是 `undefined`，而不是 `null`。'}`,
   'list-of-ids': () =>
     '`memberList` 不是编号列表，而是以成员编号为键、各存一个数，例如 `{ 0: 1250, 3: 1000 }`。请写 `memberList[id] = Date.now()` 和 `delete memberList[id]`。',
   'own-beliefs': (_, names) =>

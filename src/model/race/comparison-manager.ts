@@ -83,7 +83,7 @@ function createManager(run: Run): ComparisonManager {
   }
   const change = (): void => {
     const { scenario } = run.store.get()
-    const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
+    const comparison = readComparison(run.viewState.get().twin, run.registry)
     // Close the chooser when the comparison changes, as through Undo. Toggling `both` does not count.
     const keyOf = (one: Comparison | null): string => JSON.stringify({ ...one, both: null })
     if (keyOf(comparison) !== keyOf(store.get().comparison)) store.set({ isChoosing: false })

@@ -14,7 +14,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 
 /** Returns the current comparison, or null. */
 export function currentComparison(run: RunHandle): Comparison | null {
-  return readComparison(run.viewState.get().twin, run.store.get().scenario, run.registry)
+  return readComparison(run.viewState.get().twin, run.registry)
 }
 
 /** Starts a comparison with a run that differs only by `difference`. */

@@ -171,7 +171,7 @@ async function openCluster(parts: CommandContext, cluster: Scenario, initial = c
   if (!read.ok) return
   const scenario = read.value
   const { playing } = cursor.store.get()
-  const comparison = readComparison(viewState.get().twin, left, registry)
+  const comparison = readComparison(viewState.get().twin, registry)
   if (!openBranches(parts, [rootBranch(0, scenario)], 0, { isSwitch: true }).ok) return
   // The comparison run loses its faults too, and its settings belong to the protocol.
   const keepsComparison = cluster === initial && comparison?.changes.length

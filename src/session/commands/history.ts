@@ -19,9 +19,9 @@ export function createRunHistory(parts: CommandContext): History {
   const { registry, store, viewState, cursor, wanted, reportError } = parts
 
   /** Whether actions go to both runs is a preference, which Undo leaves alone. */
-  const comparisonAt = ({ twin, scenario }: UndoStep): object | null => {
-    const then = readComparison(twin, scenario, registry)
-    const now = readComparison(viewState.get().twin, scenario, registry)
+  const comparisonAt = ({ twin }: UndoStep): object | null => {
+    const then = readComparison(twin, registry)
+    const now = readComparison(viewState.get().twin, registry)
     return then && comparisonOf(then, now ?? then)
   }
 

@@ -99,7 +99,7 @@ export function createReconciler(
   let instantTick: number | null = null
   /** A comparison is stored as changes to its own run, which another run may not accept. */
   const breaksComparison = (scenario: Scenario): boolean => {
-    const comparison = readComparison(viewState.get().twin, scenario, registry)
+    const comparison = readComparison(viewState.get().twin, registry)
     return comparison !== null && !comparisonScenario(scenario, comparison, registry).ok
   }
 

@@ -96,7 +96,7 @@ export function createScheduleCommands(
     const repeated = isInjected && repeatedAction(before, action)
     if (repeated) return ok({ scenario: before, added: [repeated] })
 
-    const comparison = readComparison(viewState.get().twin, before, registry)
+    const comparison = readComparison(viewState.get().twin, registry)
     const advances = isInjected && !cursor.store.get().playing && wanted.tick <= action.at
     const { instantTick } = wanted
     // Of the present instant nothing has been shown but its faults, so there is no old future to keep.

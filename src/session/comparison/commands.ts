@@ -22,8 +22,7 @@ export function withComparisonCommands(first: Run, second: Run): Run {
   /** Main-run ticks per tick of the comparison run. */
   const scaleNow = (): number =>
     msPerTick(second.store.get().scenario) / msPerTick(first.store.get().scenario)
-  const comparisonNow = (): Comparison | null =>
-    readComparison(first.viewState.get().twin, first.store.get().scenario, first.registry)
+  const comparisonNow = (): Comparison | null => readComparison(first.viewState.get().twin, first.registry)
   const nowTick = (): number => Math.ceil(second.player.store.get().cursorTick)
   const instantTick = (): number | null =>
     first.instantTick === null ? null : Math.round(first.instantTick / scaleNow())

@@ -46,18 +46,11 @@ export function comparisonOf(difference: Difference, before: Comparison | null =
 }
 
 /** Reads a comparison from untrusted input, omitting invalid parts. */
-export function readComparison(
-  raw: object | null,
-  scenario: Scenario,
-  registry: Registry,
-): Comparison | null {
+export function readComparison(raw: object | null, registry: Registry): Comparison | null {
   if (!isRecord(raw)) return null
-  const { name, value, changes, without, also, both, brief, second } = raw
-  // The original link format held a single change.
-  const isOld = typeof name === 'string'
-  if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
+  const { changes, without, also, both, brief, second } = raw
   return {
-    changes: listOf(isOld ? [{ name, value }] : changes, MAX_CHANGES)
+    changes: listOf(changes, MAX_CHANGES)
       .filter(isVariation)
       .map(({ name, value }) => ({ name, value })),
     without: readActions(without, registry),

@@ -10,7 +10,7 @@ export function comparisonMayDiffer(
   twin: object | null,
   registry: Registry,
 ): boolean {
-  const comparison = readComparison(twin, scenario, registry)
+  const comparison = readComparison(twin, registry)
   const second = comparison && comparisonScenario(scenario, comparison, registry)
   return second?.ok === true && mayDifferSince(rules, second.value)
 }

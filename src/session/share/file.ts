@@ -2,7 +2,7 @@
  * The run file format: versioned JSON with everything that a link holds, plus the branches. Files are
  * untrusted input.
  */
-import { readStoredScenario } from '../../migrations/default-timeouts.ts'
+import { readStoredScenario } from '../../migrations/scenarios.ts'
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
 import { type Action, isRecord, type Registry, readAction } from '../../sim/core/scenario.ts'
 import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES } from '../branches.ts'

@@ -4,14 +4,16 @@
  * detected. Under `#KINDz=` the JSON is deflated first. Links are untrusted input.
  */
 
-import { withFormerPreset, withFormerTimeout } from '../../migrations/comparisons.ts'
+import { withCurrentComparison, withFormerPreset, withFormerTimeout } from '../../migrations/comparisons.ts'
 import { mayDifferSince } from '../../migrations/corrections.ts'
-import { IMPLIED_EDITION, readStoredScenario } from '../../migrations/default-timeouts.ts'
+import { readCrowdLink } from '../../migrations/crowd-links.ts'
+import { editionIn, IMPLIED_EDITION } from '../../migrations/editions.ts'
+import { readStoredScenario } from '../../migrations/scenarios.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { type PlayerState, readSpeed, writeSpeed } from '../player/player-state.ts'
-import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
+import { compactViewState, readViewState, type ViewState } from '../view-state.ts'
 import { inflate } from './deflate.ts'
 
 /** What Next step kept to when it led to a position: the topic's steps, or all of them. */
@@ -205,29 +207,6 @@ export function readFragment(fragment: string, registry: Registry): Result<Share
   return (linkKindOf(fragment) === 'crowd' ? readCrowdLink : readShared)(raw.value, registry)
 }
 
-/** The 16-bit timestamps of a large cluster run out after this many rounds. */
-const MAX_CROWD_ROUNDS = 65_536
-/** The last rules edition whose links to large clusters and to lessons did not name it. */
-export const LAST_UNNAMED_EDITION = 4
-
-/** Reads the links that large clusters used to have. A mark is a round at which the user followed an update. */
-function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result<SharedRun> {
-  const read = readStoredScenario(raw.scenario, registry, LAST_UNNAMED_EDITION)
-  if (!read.ok) return read
-  const scenario = read.value
-  const roundIn = (value: unknown): number => readNode(value, MAX_CROWD_ROUNDS) ?? 0
-  const round = roundIn(raw.round)
-  const member = readNode(raw.member, scenario.nodes) ?? 0
-  const marks = Array.isArray(raw.marks) ? raw.marks.map(roundIn) : []
-  const mark = marks.reduce((last, one) => (one < round ? Math.max(last, one) : last), 0)
-  const viewState: Partial<ViewState> = {
-    focus: member,
-    selected: readNode(raw.close, scenario.nodes) ?? null,
-    followed: mark > 0 ? { member, stamp: 0, next: true, round: mark } : null,
-  }
-  return ok({ scenario, tick: round * scenario.params.ticksPerRound, viewState, digest: null })
-}
-
 /** Reads the fields common to links and files. */
 export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   const given = raw as Partial<Record<keyof SharedRun, unknown>>
@@ -238,8 +217,8 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   const scenario = read.value
   const tick = readPosition(wanted, 0)
   const stepping = STEPPING.find((one) => one === given.stepping)
-  const viewState = readViewState(raw, scenario.nodes)
-  const twin = viewState.twin && withFormerPreset(viewState.twin, rules, registry)
+  const viewState = readViewState(withCurrentComparison(raw, scenario), scenario.nodes)
+  const twin = viewState.twin && withFormerPreset(viewState.twin, rules)
   return ok({
     scenario,
     tick,
@@ -250,19 +229,6 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
     digest: tick === wanted && isDigest(digest) ? digest : null,
     rules,
   })
-}
-
-/** The rules edition whose defaults a link or file omits; undefined if it neither names nor implies one. */
-export function editionIn({
-  digest,
-  rules,
-}: {
-  readonly digest?: unknown
-  readonly rules?: unknown
-}): number | undefined {
-  if (typeof rules === 'number') return rules
-  // A link without a digest was written by hand, not published under the first rules.
-  return digest === undefined ? undefined : 1
 }
 
 function isDigest(value: unknown): value is string {

@@ -1,5 +1,6 @@
 /** Persists script drafts and the user's own protocol. */
 
+import { TASK_KEY_PREFIX, taskOfSource, withTaskKeys } from '../../migrations/task-sources.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import {
@@ -10,14 +11,11 @@ import {
 } from '../../sim/core/user-code/custom-protocol.ts'
 import { type ReplacedText, replacedTexts, saveText } from './replaced-texts.ts'
 import { readJson, type StorageArea, save, type WorkFile } from './storage.ts'
-import { taskOfSource } from './task-sources.ts'
 
 const DRAFTS_KEY = 'gossip-playground-texts'
 
 /** The limit on drafts of scripts that are neither a listing nor a task. The oldest is dropped. */
 const MAX_IMPORTED_DRAFTS = 20
-
-const TASK_KEY_PREFIX = 'task:'
 
 /** By key, oldest first. */
 type Drafts = Map<string, string>
@@ -99,20 +97,6 @@ function keyOf(origin: string): string {
 function readDrafts(storage?: StorageArea): Drafts {
   const entries = Object.entries(Object(readJson(DRAFTS_KEY, storage)))
   return withTaskKeys(new Map(entries.filter(([, text]) => typeof text === 'string') as [string, string][]))
-}
-
-/**
- * Renames the drafts that earlier releases stored under a task's source. If a task has several, the newest gets
- * the name, and the others wait until that one is discarded.
- */
-function withTaskKeys(drafts: Drafts): Drafts {
-  for (const [origin, text] of [...drafts].reverse()) {
-    const task = taskOfSource(origin)
-    if (task === undefined || drafts.has(TASK_KEY_PREFIX + task)) continue
-    drafts.delete(origin)
-    drafts.set(TASK_KEY_PREFIX + task, text)
-  }
-  return drafts
 }
 
 const PROTOCOL_KEY = 'gossip-playground-protocol'

@@ -16,8 +16,6 @@ export interface Preset {
   readonly name: string
   /** The parameters that it leaves out, including those of the network, have the protocol's defaults. */
   readonly params: Params
-  /** The values that were different in an earlier rules edition. */
-  former?(rules: number): Params | undefined
 }
 
 /**
@@ -27,6 +25,8 @@ export interface Preset {
 export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly name: string
   readonly parameters: Parameters
+  /** Set by `scriptDeclaration` for a script that has the `legacy` mark. */
+  readonly allowsLegacy?: true
   readonly holds: Holding
   /** What the number in an entry is called. A table names its own. */
   readonly stamp: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour' | 'age' | 'number'
@@ -162,8 +162,6 @@ export interface Protocol<State extends NodeState, Parameters extends AnyParamet
   extends Declaration<Parameters> {
   /** Set if a user of the library wrote it. Its messages in flight are then limited, like a script's. */
   readonly isUserCode?: true
-  /** Whether it is a script other than a legacy one; see `script/legacy.ts`. */
-  readonly isModernScript?: boolean
   start(env: Env<SettingsOf<Parameters>>): State
   /**
    * Returns the state of a process restarted with its memory: what persists, without anything in flight. By

@@ -3,7 +3,7 @@
 import type { Action, Fault } from './actions/fault.ts'
 import { LOSS, withLoss } from './actions/steady-loss.ts'
 import { CLUSTER_PARAMETERS } from './parameters/cluster-parameters.ts'
-import type { ParameterValue, Params } from './parameters/parameter.ts'
+import type { ParameterValue } from './parameters/parameter.ts'
 import type { Declaration, Preset } from './protocol.ts'
 import { err, ok, type Result } from './result.ts'
 import { isRecord, type Registry } from './scenario.ts'
@@ -72,15 +72,7 @@ export function presetsOf<Protocol extends Declaration>(
   return protocols.flatMap((protocol) => (protocol.presets ?? []).map((preset) => ({ ...preset, protocol })))
 }
 
-/** Returns a preset's values in a rules edition, by default the current one. */
-export function presetParams({ params, former }: Preset, rules: unknown): Params {
-  return { ...params, ...(typeof rules === 'number' && former?.(rules)) }
-}
-
-/**
- * Returns the scenario with the parameters that the named preset has in the scenario's rules edition, or null if
- * its protocol has no such preset.
- */
+/** Returns the scenario with the parameters of the named preset, or null if its protocol has no such preset. */
 export function withPreset(
   scenario: RawScenario,
   preset: ParameterValue,
@@ -88,7 +80,7 @@ export function withPreset(
 ): RawScenario | null {
   const protocol = protocols.find(({ name }) => name === (scenario.protocol ?? protocols[0]?.name))
   const found = protocol?.presets?.find(({ name }) => name === preset)
-  return found ? { ...scenario, params: presetParams(found, scenario.rules) } : null
+  return found ? { ...scenario, params: { ...found.params } } : null
 }
 
 /** Applies changes in order, of which `preset` sets all parameters. Fails if the protocol has no such preset. */

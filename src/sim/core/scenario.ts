@@ -17,7 +17,13 @@ import { RULES_EDITION } from './records/digest.ts'
 import { MAXIMUM_MEMBERS } from './records/event.ts'
 import { abbreviateValue, err, ok, type Result } from './result.ts'
 import { NEVER } from './time/clock.ts'
-import { type Code, CUSTOM_PROTOCOL, customDeclarationOf, readCode } from './user-code/custom-protocol.ts'
+import {
+  type Code,
+  CUSTOM_PROTOCOL,
+  customDeclarationOf,
+  editedCode,
+  readCode,
+} from './user-code/custom-protocol.ts'
 
 export type { Action } from './actions/fault.ts'
 
@@ -58,17 +64,17 @@ export const SCENARIO_KEYS = [
 ] as const
 
 /**
- * Validates an untrusted scenario and fills in its defaults. A scenario that may be of an earlier rules edition goes
- * through `readStoredScenario` in `src/migrations`, which also passes `rules`: the edition of its link or file.
+ * Validates an untrusted scenario of the current rules edition, and fills in its defaults. One that may be of an earlier
+ * edition goes through `readStoredScenario` in `src/migrations`.
  */
-export function readScenario(raw: unknown, registry: Registry, rules?: number): Result<Scenario> {
+export function readScenario(raw: unknown, registry: Registry): Result<Scenario> {
   if (!isRecord(raw)) return err('not-a-scenario')
   const unknown = Object.keys(raw).find(
     (key) => key !== '$schema' && !SCENARIO_KEYS.some((one) => one === key),
   )
   if (unknown !== undefined) return err('unknown-key', { name: unknown })
   if (own(raw, 'version', 1) !== 1) return err('unknown-version', { value: abbreviateValue(raw.version) })
-  const edition = raw.rules === undefined ? ok(rules) : readEdition(raw.rules)
+  const edition = readInteger('rules', raw.rules ?? RULES_EDITION, RULES_EDITION, RULES_EDITION)
   if (!edition.ok) return edition
   const code = raw.code === undefined ? undefined : readCode(raw.code)
   if (code?.ok === false) return code
@@ -83,13 +89,9 @@ export function readScenario(raw: unknown, registry: Registry, rules?: number): 
   const given = own(raw, 'params', {})
   if (!isRecord(given)) return err('not-a-scenario')
   const declared = parametersOf(protocol)
-  const valid = readParams(declared, given, edition.value)
+  const valid = readParams(declared, given)
   if (!valid.ok) return valid
-  const params = readParams(
-    declared,
-    withDefaultTimeouts(declared, given as Params, nodes.value),
-    edition.value,
-  )
+  const params = readParams(declared, withDefaultTimeouts(declared, given as Params, nodes.value))
   if (!params.ok) return params
   const checked = checkParams(params.value, protocol)
   if (!checked.ok) return checked
@@ -161,6 +163,11 @@ export function readAction(raw: unknown, context: ActionContext): Result<Action>
 export function withAction(scenario: Scenario, action: Action): Scenario {
   const nodes = typeof action.node === 'number' ? Math.max(scenario.nodes, action.node + 1) : scenario.nodes
   return { ...scenario, nodes, actions: inOrder([...scenario.actions, action]) }
+}
+
+/** Returns the scenario with this script, in place of its own or of its built-in protocol. */
+export function withScript(scenario: Scenario, text: string): Scenario {
+  return { ...scenario, code: editedCode(scenario.code, { members: '', ...scenario.code, text }) }
 }
 
 /**

@@ -72,8 +72,6 @@ export interface NodeLimits {
   readonly scenario: Scenario
   readonly budget: MemoryBudget
   readonly flights: FlightCount
-  /** Whether the bodies count even without the memory guard. Their estimate can be too high for a legacy script. */
-  readonly weighsBodies: boolean
 }
 
 /** Weighs what one node sends in one window. */
@@ -87,7 +85,9 @@ export interface LoadMeter {
 }
 
 export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMeter {
-  const { scenario, budget, flights, weighsBodies } = limits
+  const { scenario, budget, flights } = limits
+  // The bodies of a registered protocol count only under the memory guard.
+  const weighsBodies = scenario.code !== undefined
   const load = { bytes: 0, multiplies: false, isRunaway: false, isPrecaution: false }
   const guardedThreads = before.guardedThreads ?? budget.guardedThreads
   const roomBytes = before.limitBytes - before.bytes

@@ -29,7 +29,7 @@ import { pickSome } from '../core/math/rng.ts'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/members/belief.ts'
 import { MEMBER_LIST } from '../core/members/holding.ts'
 import { gossipCandidates } from '../core/network/candidates.ts'
-import { before, type Params } from '../core/parameters/parameter.ts'
+import type { Params } from '../core/parameters/parameter.ts'
 import { doublings } from '../core/parameters/timeouts.ts'
 import type { Declaration, Message, Outgoing, Preset, Protocol } from '../core/protocol.ts'
 import { stampEntries } from '../core/records/round-details.ts'
@@ -79,11 +79,7 @@ const MAX_LOCAL_PAUSE_ROUNDS = 5
 /** A round of 1 s and a latency of 10 ms. The default ticks would make that 300 to 800 ms. */
 function systemPreset(name: string, params: Params): Preset {
   const network = { ticksPerRound: 100, latencyMinTicks: 1, latencyMaxTicks: 1 }
-  return {
-    name,
-    params: { ...params, roundMs: 1000, window: 1000, ...network },
-    former: before(7, { ticksPerRound: 10, latencyMinTicks: 3, latencyMaxTicks: 8 }),
-  }
+  return { name, params: { ...params, roundMs: 1000, window: 1000, ...network } }
 }
 
 /** The parameters' names in the real systems, by variant of φ. */

@@ -1,9 +1,12 @@
 /**
- * Recognises scripts that release 1.3 could run. Its language had no `undefined`: a variable without a value, and
- * a call without a result, were `null`. Functions and variables also had separate names. Such scripts keep those
- * rules, so that their stored runs keep their digests.
+ * The legacy dialect, in which some stored runs were written. It has no `undefined`: a variable without a value, and
+ * a call without a result, are `null`. Functions and variables also have separate names. It applies only to a script
+ * that has the `legacy` mark and uses nothing that the dialect lacks. The migration that sets the mark cannot check
+ * the latter, because the parser loads only with the compiler.
  */
 import type { Identifier } from 'acorn'
+import { tableOf } from '../core/members/holding.ts'
+import type { Declaration } from '../core/protocol.ts'
 import { type AnyNode, childrenOf, descendantsOf } from './parse.ts'
 import { SPECIAL_GLOBALS } from './script-api.ts'
 
@@ -20,7 +23,8 @@ const LATER_NAMES = words(
   'undefined Math Number String Boolean Array parseInt parseFloat isNaN isFinite structuredClone',
 )
 
-export function isLegacyScript(tree: AnyNode, hasMemberList: boolean, settings: readonly string[]): boolean {
+export function isLegacyScript(tree: AnyNode, declaration: Declaration): boolean {
+  if (!declaration.allowsLegacy) return false
   // Adding a `console.log` to a script must not change its run.
   const nodes = descendantsOf(tree, (node) => !isLogging(node))
   const topLevel = childrenOf(tree)
@@ -31,19 +35,19 @@ export function isLegacyScript(tree: AnyNode, hasMemberList: boolean, settings: 
     for (const id of namesGivenBy(node)) if (id?.type === 'Identifier') ownNames.add(id.name)
   }
   const { stamps, beliefs } = SPECIAL_GLOBALS
-  if (hasMemberList && !(mayHoldTable(stamps, nodes) && mayHoldTable(beliefs, nodes))) return false
+  if (!tableOf(declaration) && !(mayHoldTable(stamps, nodes) && mayHoldTable(beliefs, nodes))) return false
   const isLater = (node: AnyNode): node is Identifier =>
     node.type === 'Identifier' && LATER_NAMES.has(node.name) && !ownNames.has(node.name)
   const later = nodes.filter(isLater)
   if (later.length === 0) return true
-  // Those may be settings, but not in a script that 1.3 refused: one that logs, calls them, or has a top-level statement.
+  // Those may be settings, but not in a script that the dialect refuses: one that logs, calls them, or has a top-level statement.
   if (nodes.some(isLogging)) return false
   if (nodes.some((node) => node.type === 'CallExpression' && isLater(node.callee))) return false
   if (topLevel.some(({ type }) => type.endsWith('Statement'))) return false
-  return later.every(({ name }) => settings.includes(name))
+  return later.every(({ name }) => declaration.parameters.some((setting) => setting.name === name))
 }
 
-/** Release 1.3 needed per-member tables, so it could not run a script that only assigns `{…}` or `[…]` to the variable. */
+/** The dialect needs per-member tables, so it cannot run a script that only assigns `{…}` or `[…]` to the variable. */
 function mayHoldTable(name: string, nodes: readonly AnyNode[]): boolean {
   const assigns = (target: AnyNode, value: AnyNode): boolean =>
     target.type === 'Identifier' &&

@@ -30,8 +30,6 @@ import { Closure, copyValue, holdsClosure, MEMBERS, type Value } from './value.t
 
 export interface Program {
   readonly text: string
-  /** Whether it keeps the legacy rules; see `legacy.ts`. */
-  readonly isLegacy: boolean
   /** The names of the global variables, in the order of `globals`. */
   readonly names: readonly string[]
   has(hook: Hook): boolean
@@ -110,7 +108,6 @@ export function compile(
 
   const program: Program = {
     text,
-    isLegacy: context.isLegacy,
     names: built.globals.map(({ name }) => name),
     has: (hook) => routines.has(hook) && isHook(hook, declaration),
     arity: (hook) => routines.get(hook)?.arity ?? 0,
@@ -246,8 +243,7 @@ function createContext(
   listener: LineListener | null,
 ): { readonly context: CompileContext; readonly routines: Map<string, Routine> } {
   const routines = new Map<string, Routine>()
-  const settings = declaration.parameters.map(({ name }) => name)
-  const isLegacy = isLegacyScript(tree, !tableOf(declaration), settings)
+  const isLegacy = isLegacyScript(tree, declaration)
   const wrap = listener?.wrapExpression
   const context: CompileContext = {
     tree,

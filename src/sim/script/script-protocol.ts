@@ -23,7 +23,6 @@ export function scriptProtocol(program: Program, base: BaseProtocol): Protocol<S
   return {
     ...declarationOf(base),
     canReply: () => true,
-    isModernScript: !program.isLegacy,
 
     start(env) {
       return open('start', [], begin(env), env)

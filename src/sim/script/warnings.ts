@@ -1,6 +1,5 @@
 /** Finds likely mistakes in a script that compiles. A warning never keeps a script from running. */
 import type { Identifier } from 'acorn'
-import { tableOf } from '../core/members/holding.ts'
 import type { Declaration } from '../core/protocol.ts'
 import { CUSTOM_PROTOCOL } from '../core/user-code/custom-protocol.ts'
 import type { Warning } from '../core/user-code/warning.ts'
@@ -273,10 +272,9 @@ function searchesByIndex({ nodes }: Script): Finding[] {
   )
 }
 
-/** Such a variable is `null` in a legacy script and `undefined` in any other, so an unrelated edit can change it. */
+/** Such a variable is `undefined`, and so not `null`. In a legacy script it is `null`, which any edit changes. */
 function unsetVariables({ protocol, tree, nodes }: Script): Finding[] {
-  const settings = protocol.parameters.map(({ name }) => name)
-  const isLegacy = isLegacyScript(tree, !tableOf(protocol), settings)
+  const isLegacy = isLegacyScript(tree, protocol)
   const loopHeads = nodes.flatMap((node): AnyNode[] =>
     node.type === 'ForOfStatement' || node.type === 'ForInStatement' ? [node.left] : [],
   )
@@ -291,7 +289,7 @@ function unsetVariables({ protocol, tree, nodes }: Script): Finding[] {
     )
     .flatMap(({ id, init }) => (id.type === 'Identifier' && !init ? [id] : []))
     .filter(({ name }) => isLegacy || comparedWithNull.some((side) => isNamed(side, name)))
-    .map((at) => ({ code: 'unset-variable', at }))
+    .map((at) => ({ code: 'unset-variable', at, hint: isLegacy ? 'legacy' : '' }))
 }
 
 function isUsed(declared: Identifier, nodes: readonly AnyNode[]): boolean {

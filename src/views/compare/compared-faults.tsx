@@ -1,7 +1,7 @@
 /** The part of the chooser that is about faults: whether they hit both runs, and those that only one run has. */
 import { ownFaultsOf } from '../../model/race/own-faults.ts'
 import type { Both } from '../../model/race/race.ts'
-import { useRun, useViewState } from '../../model/use-run.ts'
+import { useViewState } from '../../model/use-run.ts'
 import { readComparison } from '../../session/comparison/comparison.ts'
 import type { RunHandle, RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -39,8 +39,7 @@ export function ComparedFaults({ run, otherRun, names, close }: Props) {
 function BreakBothSwitch({ run }: RunProps) {
   const { compare } = useMessages()
   const twin = useViewState(run, (state) => state.twin)
-  const scenario = useRun(run, (state) => state.scenario)
-  const comparison = readComparison(twin, scenario, run.registry)
+  const comparison = readComparison(twin, run.registry)
   if (comparison === null) return null
   return (
     <p>

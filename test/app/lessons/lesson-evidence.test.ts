@@ -50,7 +50,7 @@ test('the evidence waits for the reveal, and the student can switch away from it
 test.each(['next', 'leave'])('a second run is compared with the first until "%s"', async (command) => {
   const { run, session, view } = await open(pushPull, 1, 'why')
   const { scenario } = run.store.get()
-  const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
+  const comparison = readComparison(run.viewState.get().twin, run.registry)
   expect(view()).toBe('compare')
   expect(comparisonScenario(scenario, comparison, run.registry).value).toEqual(
     scenarioOf(pushPull.questions[0].scenario),

@@ -307,11 +307,7 @@ describe('the end of a lesson', () => {
     await settled(run)
     const { scenario } = run.store.get()
     const { focus, story, twin } = run.viewState.get()
-    const other = comparisonScenario(
-      scenario,
-      readComparison(twin, scenario, run.registry),
-      run.registry,
-    ).value
+    const other = comparisonScenario(scenario, readComparison(twin, run.registry), run.registry).value
     const [from, to] = story.rangeMs.map((ms) => ms / msPerTick(scenario))
     const errs = (trace) =>
       verdictsAbout(trace, focus, from, to).some(

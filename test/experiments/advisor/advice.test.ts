@@ -521,7 +521,7 @@ test('the comparison has the values that were entered', () => {
   const [current, other] = candidatesIn(planOf({ nodes: 200, settings: { suspicionMult: 3 } }), registry)
   if (!current || !other) throw new Error('there are no candidates')
   const { scenario, viewState } = unwrap(readFragment(compareFragment(current, other, registry), registry))
-  const comparison = readComparison(viewState.twin ?? null, scenario, registry)
+  const comparison = readComparison(viewState.twin ?? null, registry)
   const twin = unwrap(comparison && comparisonScenario(scenario, comparison, registry))
   expect([scenario.params, twin.params]).toEqual([current.scenario.params, other.scenario.params])
   expect(simulatedTimes(twin)).toEqual({ latencyMs: 1, regionMs: 0, pauseMs: 10_000 })

@@ -40,7 +40,7 @@ async function catchUp(run: Run, second: ComparisonRun): Promise<void> {
 /** Returns the comparison run's scenario according to the run's current view state. */
 function otherScenario(run: Run): Scenario {
   const { scenario } = run.store.get()
-  const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
+  const comparison = readComparison(run.viewState.get().twin, run.registry)
   const second = comparison && comparisonScenario(scenario, comparison, run.registry)
   if (!second?.ok) throw new Error('there is no comparison run')
   return second.value
@@ -171,11 +171,8 @@ test('a comparison run continues after an action and matches a fresh run of that
   expect(second.run.digest()).toBe(digestFromStart(otherScenario(run), 20))
 })
 
-test('links in the original single-change format keep their meaning', () => {
-  const scenario = scenarioOf({ actions: [{ at: 20, kind: 'kill', node: 2 }] })
-  const read = (raw: object) => readComparison(raw, scenario, LOCAL_REGISTRY)
-  expect(read({ name: 'tFailMs', value: 1000 })?.changes).toEqual([{ name: 'tFailMs', value: 1000 }])
-  expect(read({ name: 'faults', value: null })?.without).toEqual(scenario.actions)
+test('the invalid parts of a comparison are left out', () => {
+  const read = (raw: object) => readComparison(raw, LOCAL_REGISTRY)
   expect(read({ changes: 7, without: [{ at: -1 }, 'x'], also: {}, both: 0, picture: [] })).toEqual(
     comparisonOf(NO_DIFFERENCE),
   )

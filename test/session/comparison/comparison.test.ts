@@ -28,7 +28,6 @@ test('invalid parts of an untrusted comparison are omitted', () => {
       ],
       both: 1,
     },
-    scenarioOf({}),
     LOCAL_REGISTRY,
   )
   expect(read).toMatchObject({
@@ -56,7 +55,7 @@ test('an action that both runs have is edited in both', () => {
 
 test('an untrusted comparison may hold a hundred changes', () => {
   const changes = Array.from({ length: 101 }, (_, value) => ({ name: 'seed', value }))
-  expect(readComparison({ changes }, scenarioOf({}), LOCAL_REGISTRY)?.changes).toEqual(changes.slice(0, 100))
+  expect(readComparison({ changes }, LOCAL_REGISTRY)?.changes).toEqual(changes.slice(0, 100))
 })
 
 test('an action that the comparison run omits stays omitted when edited, and new actions go to both', () => {

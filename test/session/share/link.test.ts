@@ -189,7 +189,7 @@ test.each([
 ])('a comparison with a preset keeps the network of edition %i', (rules, twin, expected) => {
   const link = writeLink('run', JSON.stringify({ scenario: { protocol: 'phi' }, rules, twin }))
   const { scenario, viewState } = read(link).value
-  const comparison = readComparison(viewState.twin, scenario, WORKER_REGISTRY)
+  const comparison = readComparison(viewState.twin, WORKER_REGISTRY)
   const { params } = comparisonScenario(scenario, comparison, WORKER_REGISTRY).value
   expect([params.ticksPerRound, params.latencyMinTicks, params.latencyMaxTicks]).toEqual(expected)
 })

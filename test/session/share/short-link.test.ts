@@ -150,7 +150,7 @@ test('a deflated link that has lost a last letter is refused', () => {
 
 test('grade reads a link that has lost its last hyphen', () => {
   const scenario = scenarioOf({ protocol: 'own', code: { text: submission('stories/zombie'), declares: {} } })
-  const { digits } = deflatedEndingIn('-', { scenario })
+  const { digits } = deflatedEndingIn('-', { scenario, rules: 9 })
   const text = `<a href="${PAGE}#runz=${digits.slice(0, -1)}">My run</a>-`
   expect(loadSubmission({ path: 'ada.html', text }, false)).toEqual(scenario)
 })

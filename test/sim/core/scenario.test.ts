@@ -136,17 +136,8 @@ describe('reading a scenario', () => {
   })
 })
 
-test('the defaults of an earlier rules edition are used on request', () => {
-  const inEditions = (protocol, params, name) =>
-    [1, 4, 5].map((rules) => {
-      const read = readScenario({ protocol, params }, WORKER_REGISTRY, rules)
-      return read.ok && read.value.params[name]
-    })
-  expect(inEditions('swim', { awareness: true }, 'probeTimeoutMs')).toEqual([500, 400, 400])
-  expect(inEditions('swim', { dialect: 'memberlist' }, 'probeTimeoutMs')).toEqual([500, 400, 500])
-  expect(inEditions('swim', { dialect: 'memberlist' }, 'reapLeft')).toEqual([false, false, true])
-  expect(inEditions('swim', { dialect: 'serf' }, 'coordinates')).toEqual([false, false, true])
-  expect(inEditions('phi', { carrier: 'direct' }, 'monitors')).toEqual([0, 0, 9])
+test('a scenario of an earlier rules edition is refused until it has been migrated', () => {
+  expect(errorOf({ rules: 8 })).toMatchObject({ code: 'out-of-range', values: { name: 'rules' } })
 })
 
 test('a scenario with an unknown protocol is left unchanged', () => {

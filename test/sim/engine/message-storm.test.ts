@@ -181,18 +181,18 @@ test('running out of memory is no storm unless messages multiply', () => {
   expect(load.add(sending(2000, false))).toBeNull()
 })
 
-test('an estimate of the bodies stops only a script that 1.3.0 refused', () => {
+test.each([false, true])('an estimate of the bodies stops a script whose legacy mark is %s', (legacy) => {
   stubLimit(0.001, (flightBytes) => flightBytes > 0.1 * MB)
   const finite = `let memberList = perMember(ABSENT)
     let beliefs = perMember(UNKNOWN)
     function onRound() { for (const id of neighbours()) send(id, 'm', 0) }
     function onMessage(from, kind, hops) { if (hops === 0) for (const id of neighbours()) send(id, 'm', range(2000)) }`
   const stormOf = (text) => {
-    const code = { text, declares: { messages: ['m'] } }
+    const code = { text, legacy, declares: { messages: ['m'] } }
     return catchStorm(() => simulate({ protocol: 'own', nodes: 5, code }, { rounds: 3 }))
   }
-  expect(stormOf(finite)).toBeFalsy()
-  expect(stormOf(`${finite}\nconst pi = Math.PI`)?.code).toBe('message-storm')
+  expect(stormOf(finite)?.code).toBe('message-storm')
+  expect(stormOf(finite.replace('range(2000)', '1')), 'as many small messages').toBeFalsy()
 })
 
 test('only messages that are still in flight count in the next round', () => {
@@ -265,19 +265,28 @@ test.each([
 })
 
 describe('the page’s memory guard', () => {
-  // n0 crashes, which must be reported only once.
+  // n0 crashes, which must be reported only once. Each other node sends 2.5 MB at once, which fits if it alone does.
   const finite = `let memberList = perMember(ABSENT)
     let beliefs = perMember(UNKNOWN)
     function onRound() {
       if (self === 0) send(0, 'm', 0)
       if (round() === 3) for (const id of neighbours()) send(id, 'm', 0)
     }
-    function onMessage(from, kind, hops) { if (hops === 0) for (const id of neighbours()) send(id, 'm', range(2000)) }`
+    function onMessage(from, kind, hops) { if (hops === 0) for (const i of range(35)) send(from, 'm', range(2000)) }`
+  const params = { latencyMinTicks: 4, latencyMaxTicks: 4 }
   const scenarioWith = (text) =>
-    scenarioOf({ protocol: 'own', nodes: 5, code: { text, declares: { messages: ['m'] } } })
+    scenarioOf({ protocol: 'own', nodes: 5, params, code: { text, declares: { messages: ['m'] } } })
+
+  function digestOf(scenario) {
+    const stubbed = { ...THREAD_BUDGET }
+    THREAD_BUDGET.isExhausted = () => false
+    const { digest } = simulate(scenario, { rounds: 8 })
+    Object.assign(THREAD_BUDGET, stubbed)
+    return digest
+  }
 
   function openGuarded(text, options = {}) {
-    stubLimit(0.001, (flightBytes) => flightBytes > 0.1 * MB)
+    stubLimit(2, (flightBytes) => flightBytes > 10 * MB)
     onTestFinished(stubWorkers().end)
     return openLocalRun(scenarioWith(text), { startEngine: createWorkerEngine, ...options })
   }
@@ -301,7 +310,7 @@ describe('the page’s memory guard', () => {
   const ASKED = { error: { isPrecaution: true } }
   const ARRIVED = { cursorTick: 80, error: null }
 
-  test('stops a legacy script, which then continues to the digest that it has on one thread', async () => {
+  test('stops a script, which then continues to the digest that it has on one thread', async () => {
     const run = openGuarded(finite)
     await run.player.seek(80)
     expect(stateOf(run).error).toMatchObject({ isPrecaution: true, values: { wantedTick: 80 } })
@@ -309,7 +318,7 @@ describe('the page’s memory guard', () => {
     expect(stateOf(run).cursorTick).toBeLessThan(80)
     await run.memoryGuard.continueAnyway()
     expect(run.player.storm).toBeNull()
-    expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
+    expect(run.digest()).toBe(digestOf(scenarioWith(finite)))
     expect(stateOf(run).crashes).toHaveLength(1)
     await run.act({ kind: 'kill', node: 4, at: 200 })
     expect(run.player.storm, 'the stop that was passed').toBeNull()
@@ -326,7 +335,7 @@ describe('the page’s memory guard', () => {
       function onMessage(from, kind, body) { if (body === 0) for (const i of range(25)) send(from, 'm', range(2000)) }`
     const run = openGuarded(finite)
     Object.assign(THREAD_BUDGET, { limitBytes: 2 * MB, isExhausted: (bytes) => bytes > roomMb * MB })
-    await run.load({ ...scenarioWith(text), params: { latencyMinTicks: 4, latencyMaxTicks: 4 } })
+    await run.load(scenarioWith(text))
     await run.player.seek(80)
     expect(run.player.storm?.isPrecaution).toBe(isPrecaution)
     expect(stateOf(run).cursorTick === 80).toBe(!isPrecaution)
@@ -350,7 +359,7 @@ describe('the page’s memory guard', () => {
     expect(stateOf(run)).toMatchObject(ASKED)
     await createApi(openPage(run)).seek(80)
     expect(stateOf(run)).toMatchObject(ARRIVED)
-    expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
+    expect(run.digest()).toBe(digestOf(scenarioWith(finite)))
   })
 
   test('lets a program’s playback go on after its call has returned', async () => {
@@ -424,7 +433,7 @@ describe('the page’s memory guard', () => {
     const api = createApi(openPage(run))
     // The crash would pause a person's playback.
     const heavy = scenarioWith(finite.replace("if (self === 0) send(0, 'm', 0)", ''))
-    const { digest } = simulate(heavy, { rounds: 8 })
+    const digest = digestOf(heavy)
     await api.load({ ...heavy, actions: [0, 1, 2, 3].map((node) => ({ at: 0, kind: 'kill', node })) })
     await api.step(8)
     expect(await api.twin(heavy)).toMatchObject({ tick: 80, digest })
@@ -464,16 +473,11 @@ describe('the page’s memory guard', () => {
   })
 
   test.each([
-    ['a script that 1.3.0 refused', `${finite}\nconst pi = Math.PI`],
-    [
-      'one that breaks the count',
-      finite.replace(
-        /for \(const id of neighbours\(\)\) send\(id, 'm', range\(2000\)\)/,
-        "for (const i of range(5000)) send(from, 'm', 1)",
-      ),
-    ],
+    ['a script that exhausts the memory while the shards take turns', finite],
+    ['one that breaks the count', finite.replace('range(35)', 'range(5000)').replace('range(2000)', '1')],
   ])('offers no way on for %s', async (_, text) => {
     const run = openGuarded(text)
+    Object.assign(THREAD_BUDGET, { limitBytes: 0.001 * MB, isExhausted: (bytes) => bytes > 0.1 * MB })
     await run.player.seek(80)
     expect(run.player.storm).toEqual({ code: 'message-storm', values: expect.any(Object) })
     expect(run.memoryGuard.continueAnyway()).toBeNull()

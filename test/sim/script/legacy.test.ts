@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
+import { declarationNamed } from '../../../src/sim/protocols/registry.ts'
 import { isLegacyScript } from '../../../src/sim/script/legacy.ts'
 import { parseScript } from '../../../src/sim/script/parse.ts'
 
-const isLegacy = (body: string) => isLegacyScript(parseScript(`function f(a, b) { ${body} }`), false, [])
+const WITH_TABLE = { ...declarationNamed('push-sum'), allowsLegacy: true }
+const WITH_LIST = { ...declarationNamed('timestamps'), allowsLegacy: true }
+const isLegacy = (body: string) => isLegacyScript(parseScript(`function f(a, b) { ${body} }`), WITH_TABLE)
 
 const operations = (operators: string) => operators.split(' ').map((operator) => `a ${operator} b`)
 const calls = (methods: string) => methods.split(' ').map((method) => `a.${method}()`)
@@ -53,7 +56,7 @@ test.each([
 test.each(['let Math', 'function Math() {}', 'function f(Math) {}', 'let a = { Math: 1 }', 'a.Math = 1'])(
   'a later built-in name is the script’s own in %s',
   (text) => {
-    expect(isLegacyScript(parseScript(text), false, [])).toBe(true)
+    expect(isLegacyScript(parseScript(text), WITH_TABLE)).toBe(true)
   },
 )
 
@@ -65,5 +68,5 @@ test.each([
   ['let memberList = perMember(0), beliefs; beliefs = {}', false],
   ['let memberList = perMember(0), other = perMember(0)', false],
 ])('whether release 1.3 could read the member list of %s: %s', (text, expected) => {
-  expect(isLegacyScript(parseScript(text), true, [])).toBe(expected)
+  expect(isLegacyScript(parseScript(text), WITH_LIST)).toBe(expected)
 })

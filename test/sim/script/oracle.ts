@@ -228,7 +228,7 @@ export function watchCall(
   const all = `{${globals.join()}}`
   const body = `${script}
     function __see(line, locals) { __note(line, locals, ${all}) }
-    function __back(answer, line, locals) { __note(line, locals, ${all}, { answer: answer ?? null }); return answer }
+    function __back(answer, line, locals) { __note(line, locals, ${all}, answer === undefined ? {} : { answer }); return answer }
     function __each(_, list, line, named) { return __through(list, (item) => __see(line, named(item))) }
     ;(${all} = __before)
     __call({${functions.join()}}, () => {

@@ -6,8 +6,8 @@ import { diagnosticsOf, HEAD, inChinese, messagesOf } from '../../support/diagno
 import { isolatedNode } from '../../support/isolated-node.ts'
 
 /** Evaluates an expression. */
-function resultOf(expression: string, functions = ''): unknown {
-  const compiled = compile(`${HEAD}let result = ${expression}\n${functions}`, timestamps)
+function resultOf(expression: string, functions = '', declaration = timestamps): unknown {
+  const compiled = compile(`${HEAD}let result = ${expression}\n${functions}`, declaration)
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.diagnostics))
   const { env } = isolatedNode(timestamps, { nodes: 4, seeds: [1, 2], self: 3, clockMs: 500 })
   return compiled.program.begin(env).globals[2]
@@ -67,7 +67,9 @@ describe('a program', () => {
   })
 })
 
-describe('a script in the syntax of release 1.3', () => {
+describe('a script with the legacy mark', () => {
+  const marked = { ...timestamps, allowsLegacy: true }
+
   test.each([
     ['f()', 'function f() { let a; return a }', null],
     ['f()', 'function f() { console.log(typeof self) }', null],
@@ -76,13 +78,21 @@ describe('a script in the syntax of release 1.3', () => {
     ['f(1)', 'function f(a) { { const a = a + 1; return a } }', 2],
     ['f(1)', 'function f(neighbours) { return neighbours + neighbours().length }', 4],
   ])('keeps the value of %s with %s', (expression, functions, value) => {
-    expect(resultOf(expression, functions)).toEqual(value)
+    expect(resultOf(expression, functions, marked)).toEqual(value)
   })
 
-  test('is one that does not use undefined', () => {
-    expect(resultOf('f() === undefined', 'function f() {}')).toBe(true)
+  test('is JavaScript if it uses undefined', () => {
+    expect(resultOf('f() === undefined', 'function f() {}', marked)).toBe(true)
   })
 })
+
+test.each(['', 'const unused = Math.PI'])(
+  'a script without the mark is JavaScript, with "%s" added',
+  (line) => {
+    const functions = `function f() { let a; return a }\nfunction g() {}\n${line}`
+    expect(resultOf('[f() === null, g() === null]', functions)).toEqual([false, false])
+  },
+)
 
 describe('errors are reported with their line, in words that a beginner can act on', () => {
   test.each([

@@ -1,6 +1,7 @@
 /** The scripts that students start from, and the files that they hand in. */
 import { expect, test } from 'vitest'
 import { compileErrorOf } from '../../../src/cli/compile-script.ts'
+import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { isLegacyScript } from '../../../src/sim/script/legacy.ts'
 import { parseScript } from '../../../src/sim/script/parse.ts'
 import { withSettingsAsConstants } from '../../../src/sim/script/settings-as-constants.ts'
@@ -15,7 +16,7 @@ test.each(Object.entries(TEMPLATES))(
   'the %s is everyday JavaScript, and is recognised until its code changes',
   (name, text) => {
     expect(errorOf(text)).toBeNull()
-    expect(isLegacyScript(parseScript(text), true, [])).toBe(false)
+    expect(isLegacyScript(parseScript(text), { ...timestamps, allowsLegacy: true })).toBe(false)
     expect(unchangedTemplate(`// By Ada\n${text.replaceAll("'", '"').replaceAll('  ', '\t')}`)).toBe(name)
     expect(unchangedTemplate(text.replace('Date.now()', 'round()'))).toBeNull()
   },

@@ -90,10 +90,19 @@ test('the listings and the starting scripts get none', () => {
 })
 
 test.each([
-  ['unset-variable', '', /line 3: Give `lastSent` a value/],
+  ['unset-variable', '', /line 3: Give `lastSent` a value.* it is `undefined`, not `null`/],
   ['unset-variable', 'const unused = Math.PI', /line 3: Give `lastSent` a value/],
   ['list-of-ids', '', /line 2: .*\{ 0: 1250/],
   ['own-constants', '', /line 1: .*LIVE, SUSPECT/],
 ])('%s %s gets its warning', (name, added, sentence) => {
   expect(warningsOf(submission(name) + added)).toEqual([expect.stringMatching(sentence)])
+})
+
+test('only a legacy script is warned of every variable without a value, because an edit changes it', () => {
+  const text = `let memberList = perMember(0), beliefs = perMember(LIVE), best
+    function onRound() { best = 1; memberList[self] = best }`
+  expect(warningsOf(text)).toEqual([])
+  expect(findWarnings(text, { ...OWN, allowsLegacy: true }).map(en.codeWarning)).toEqual([
+    expect.stringContaining('after any edit as `undefined`'),
+  ])
 })

@@ -18,11 +18,12 @@ import {
 } from '../../../lessons/lesson.ts'
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
-import { withFormerTimeout } from '../../../migrations/comparisons.ts'
+import { withCurrentComparison, withFormerTimeout } from '../../../migrations/comparisons.ts'
 import { mayDifferSince } from '../../../migrations/corrections.ts'
+import { LAST_UNNAMED_EDITION } from '../../../migrations/editions.ts'
 import { comparisonMayDiffer } from '../../../session/comparison/corrected-comparison.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
-import { LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
+import { readLink, writeLink } from '../../../session/share/link.ts'
 import { smallestStep } from '../../../sim/core/math/decimals.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
 import { err, type InputError, type Result } from '../../../sim/core/result.ts'
@@ -66,7 +67,12 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
     const mayDiffer = stops.some(
       ({ stop, scenario }) =>
         mayDifferSince(lesson.rules, scenario) ||
-        comparisonMayDiffer(lesson.rules, scenario, stop.display?.twin ?? null, registry),
+        comparisonMayDiffer(
+          lesson.rules,
+          scenario,
+          withCurrentComparison(stop.display ?? {}, scenario).twin ?? null,
+          registry,
+        ),
     )
     return {
       title: lesson.title,
@@ -91,7 +97,7 @@ function toQuestion(stop: QuestionJson, scenario: Scenario): Question {
   const isTick = typeof answered === 'number'
   return {
     scenario,
-    viewState: { ...display, view },
+    viewState: withCurrentComparison({ ...display, view }, scenario),
     roundsPerSecond: readSpeed(speed) ?? DEFAULT_ROUNDS_PER_SECOND,
     phases: phasesOfStop(stop),
     askedTick: asked,

@@ -4,11 +4,9 @@
  */
 import { matchName } from '../../../formats/names.ts'
 import type { ContentOf } from '../../../formats/reader.ts'
+import { SHORTENED_PRESETS } from '../../../migrations/former-defaults.ts'
 import { isRecord } from '../../../sim/core/scenario.ts'
 import { customLessonFragment } from './custom-lesson.ts'
-
-/** The presets whose ticks became shorter in edition 7. */
-const SHORTENED_PRESETS = ['pekko', 'cassandra', 'chitchat']
 
 /**
  * Returns the fragment for a lesson file. It holds the clean form, or the lesson as written if that has an error, which

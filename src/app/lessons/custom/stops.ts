@@ -1,6 +1,7 @@
 /** The stops of a playlist: how a moment of a run becomes one, and how a stop that is half edited is completed. */
 
 import { type AnswerFormJson, DISPLAY_KEYS, type QuestionJson } from '../../../formats/lesson.ts'
+import { withCurrentComparison } from '../../../migrations/comparisons.ts'
 import { pageSettings } from '../../../session/page-parts.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
 import { divergence } from '../../../session/recording/divergence.ts'
@@ -72,7 +73,8 @@ export async function showMoment(run: RunHandle, stop: Moment): Promise<void> {
   const now = run.viewState.get()
   // A stop does not inherit presentation mode.
   const { present: _present, ...page } = pageSettings(now)
-  run.viewState.open({ ...display, view: stop.view ?? 'graph', ...page, clicker: now.clicker })
+  const shown = withCurrentComparison({ ...display, view: stop.view ?? 'graph' }, scenario)
+  run.viewState.open({ ...shown, ...page, clicker: now.clicker })
   await run.player.seek(endOf(stop))
   run.resumeStepping(endOf(stop), stepping)
 }

@@ -1,8 +1,8 @@
 /** What the lab and the coding tasks remember in this tab: the tests' results, and whether to reopen the editor. */
 import { version } from '../../../../package.json'
-import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
 import type { Grade } from '../../../experiments/grading/grade.ts'
 import type { ScriptCheckResult } from '../../../experiments/page/script-check.ts'
+import { migrateLabResults } from '../../../migrations/lab-results.ts'
 import type { RunState, Visit } from '../../../session/state.ts'
 import { readTabValue, writeTabValue } from '../../../session/storage/storage.ts'
 import { createStore, type Store, watchPart } from '../../../session/store.ts'
@@ -75,7 +75,10 @@ function createLab(page: Page): Store<LabState> {
 function readLab(): LabState {
   try {
     const state: LabState = JSON.parse(readTabValue(KEY) ?? '', readInfinity).state
-    const results = Object.entries(state.results).map(([bench, one]) => [bench, one && interrupted(one)])
+    const results = Object.entries(state.results).map(([bench, one]) => [
+      bench,
+      one && interrupted(migrateLabResults(one)),
+    ])
     return { ...state, results: Object.fromEntries(results) }
   } catch {
     return EMPTY
@@ -83,30 +86,14 @@ function readLab(): LabState {
 }
 
 /** A reload ends the tests that were running. */
-function interrupted({ subject, ...stored }: Results & { readonly subject?: string }): Results | undefined {
-  // In 1.6.0, `tested` is called `subject`.
-  const results = { ...stored, tested: subject ?? stored.tested }
+function interrupted(results: Results): Results | undefined {
   const { outcome } = results
   if (outcome === null || outcome === 'lost') return undefined
   if ('broken' in outcome) return outcome.isOver ? results : undefined
-  const tests = outcome.tests.map((test) => {
-    if (test.status === 'pending') return { ...test, status: 'skipped' } as const
-    return test.failure ? { ...test, failure: upgraded(test.failure) } : test
-  })
+  const tests = outcome.tests.map((test) =>
+    test.status === 'pending' ? ({ ...test, status: 'skipped' } as const) : test,
+  )
   return { ...results, outcome: { ...outcome, tests } }
-}
-
-/** A story that 1.6.0 stored has no cause or line, and all its moments are about its own entry. */
-function upgraded(failure: FailingCase): FailingCase {
-  const { story } = failure
-  if (!story || story.line !== undefined) return failure
-  const moments = story.moments.map((moment) => ({
-    ...moment,
-    node: story.node,
-    member: story.member,
-    to: null,
-  }))
-  return { ...failure, story: { ...story, moments, cause: null, line: null } }
 }
 
 /** JSON has no infinite numbers, and a finding has one for an absent timestamp. */

@@ -6,7 +6,7 @@ import { TASKS } from '../../../lessons/tasks.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import type { FailedTest } from '../../../session/share/file.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
-import { customDeclarationOf } from '../../../sim/core/user-code/custom-protocol.ts'
+import { customDeclarationOf, declarationForCode } from '../../../sim/core/user-code/custom-protocol.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
 import { settingValuesOf } from '../../../views/code/editor/custom-script.ts'
@@ -81,7 +81,8 @@ export async function loadDraft(page: Page): Promise<Diagnostic | null> {
   const { run, editor } = page
   const code = draftCode(run, editor.get())
   if (!code) return null
-  const compiled = compile(code.text, code.declares ? customDeclarationOf(code.declares) : run.protocol)
+  const protocol = code.declares ? customDeclarationOf(code.declares) : run.protocol
+  const compiled = compile(code.text, declarationForCode(protocol, code))
   if (!compiled.ok) return compiled.diagnostics[0] ?? null
   await leaveFailingRun(page)
   const running = run.store.get().scenario.code

@@ -2,7 +2,6 @@
 
 import { fitsDecimals, roundTo, smallestStep } from '../math/decimals.ts'
 import { formatRanges, parseRanges } from '../members/member-set.ts'
-import { RULES_EDITION } from '../records/digest.ts'
 import { err, ok, type Result } from '../result.ts'
 
 /**
@@ -19,8 +18,6 @@ interface Declared<Name extends string, Value extends ParameterValue> {
   readonly name: Name
   /** May be computed from the parameters declared earlier. */
   readonly default: Value | Computed<Value>
-  /** The default in an earlier rules edition, or undefined if it was the same. */
-  former?(rules: number, earlier: Params): Value | undefined
   /** Whether the parameter has any effect, given the earlier ones. Forms hide it if not. */
   applies?(earlier: Params): boolean
   /** An advanced parameter, which forms show only on request. */
@@ -95,24 +92,15 @@ export function onOrOff<Name extends string>(name: Name, rest: Rest<SwitchParame
   return { kind: 'switch', name, ...rest }
 }
 
-/** The `former` of a parameter that a rules edition added: `value` keeps the behaviour of earlier editions. */
-export function before<Value>(edition: number, value: Value): (rules: number) => Value | undefined {
-  return (rules) => (rules < edition ? value : undefined)
-}
-
 /** Declares a member set. A `proper` one must include some members but not all. */
 export function memberSet<Name extends string>(name: Name, proper = false): MembersParameter<Name> {
   return { kind: 'members', name, default: '', nodes: 0, proper }
 }
 
-/**
- * Validates the given values and fills in defaults, in declaration order. With `rules`, uses the defaults
- * of that rules edition.
- */
+/** Validates the given values and fills in defaults, in declaration order. */
 export function readParams<Parameters extends readonly Parameter[]>(
   declared: Parameters,
   given: Readonly<Record<string, unknown>>,
-  rules = RULES_EDITION,
 ): Result<ParameterValues<Parameters>> {
   const unknown = Object.keys(given).find((name) => !declared.some((parameter) => parameter.name === name))
   if (unknown !== undefined) return err('unknown-parameter', { name: unknown })
@@ -120,7 +108,7 @@ export function readParams<Parameters extends readonly Parameter[]>(
   for (const parameter of declared) {
     const result = Object.hasOwn(given, parameter.name)
       ? readValue(parameter, given[parameter.name])
-      : ok(parameter.former?.(rules, params) ?? defaultOf(parameter, params))
+      : ok(defaultOf(parameter, params))
     if (!result.ok) return result
     params[parameter.name] = result.value
   }
@@ -130,12 +118,12 @@ export function readParams<Parameters extends readonly Parameter[]>(
 }
 
 /** Fills in the defaults as `readParams` does, but validates nothing. For values that are still being typed. */
-export function fillDefaults(declared: readonly Parameter[], given: Params, rules = RULES_EDITION): Params {
+export function fillDefaults(declared: readonly Parameter[], given: Params): Params {
   const params: Record<string, ParameterValue> = {}
   for (const parameter of declared)
     params[parameter.name] = Object.hasOwn(given, parameter.name)
       ? (given[parameter.name] as ParameterValue)
-      : (parameter.former?.(rules, params) ?? defaultOf(parameter, params))
+      : defaultOf(parameter, params)
   return params
 }
 

@@ -8,7 +8,7 @@ import { DEAD, LIVE, REMOVED, STALE, SUSPECT } from '../members/belief.ts'
 import { MEMBER_LIST } from '../members/holding.ts'
 import { inMemberSet } from '../members/member-set.ts'
 import { CLUSTER_PARAMETERS } from '../parameters/cluster-parameters.ts'
-import { memberSet, number, readInteger, readParams } from '../parameters/parameter.ts'
+import { memberSet, number, onOrOff, readInteger, readParams } from '../parameters/parameter.ts'
 import { latestPerObject, perObject } from '../per-object.ts'
 import { type Declaration, findProtocol, type MessageKind } from '../protocol.ts'
 import { MAXIMUM_MEMBERS } from '../records/event.ts'
@@ -53,6 +53,18 @@ export function scenarioDeclaration<Found extends Declaration>(
   const declares = scenario.code?.declares
   if (scenario.protocol !== CUSTOM_PROTOCOL || declares === undefined) return findProtocol(scenario, registry)
   return customDeclarationOf(declares)
+}
+
+/** Returns what the scenario's script is compiled against: the protocol's declaration, with the script's `legacy` mark. */
+export function scriptDeclaration(
+  scenario: { readonly protocol: string; readonly code?: Code },
+  registry: { readonly protocols: readonly Declaration[] },
+): Declaration {
+  return declarationForCode(scenarioDeclaration(scenario, registry), scenario.code)
+}
+
+export function declarationForCode(declaration: Declaration, code?: Pick<Code, 'legacy'>): Declaration {
+  return code?.legacy ? { ...declaration, allowsLegacy: true } : declaration
 }
 
 /** Converts a custom declaration to an ordinary one. Memoised, so the result has a stable identity. */
@@ -137,6 +149,8 @@ export interface Code {
   readonly members: string
   /** The protocol's declaration, if the script defines a custom protocol. */
   readonly declares?: CustomDeclaration
+  /** Allows the legacy dialect; see `script/legacy.ts`. A migration sets it, and an edit of the text drops it. */
+  readonly legacy?: true
 }
 
 /** The maximum length of a script, in characters. */
@@ -146,11 +160,22 @@ export const MAX_SCRIPT_LENGTH = 20_000
 export function readCode(raw: unknown): Result<Code> {
   const { text, declares, ...rest } = Object(raw) as Partial<Code>
   if (typeof text !== 'string' || text.length > MAX_SCRIPT_LENGTH) return err('not-a-scenario')
-  const read = readParams([{ ...memberSet('members'), nodes: MAXIMUM_MEMBERS }], rest)
-  if (!read.ok || declares === undefined) return read.ok ? ok({ text, ...read.value }) : read
+  const read = readParams(
+    [{ ...memberSet('members'), nodes: MAXIMUM_MEMBERS }, onOrOff('legacy', { default: false })],
+    rest,
+  )
+  if (!read.ok) return read
+  const { members, legacy } = read.value
+  const mark = legacy && { legacy }
+  if (declares === undefined) return ok({ text, members, ...mark })
   const declared = readCustomDeclaration(declares)
   // A custom protocol has no built-in behaviour, so every node runs the script.
-  return declared.ok ? ok({ text, members: '', declares: declared.value }) : declared
+  return declared.ok ? ok({ text, members: '', declares: declared.value, ...mark }) : declared
+}
+
+/** Returns an edit of `original`, which keeps the `legacy` mark only if its text is unchanged. */
+export function editedCode(original: Code | undefined, { legacy: _, ...edit }: Code): Code {
+  return original?.legacy && original.text === edit.text ? { ...edit, legacy: true } : edit
 }
 
 /** Returns the script that the node runs, or undefined if it runs the built-in protocol. */

@@ -101,8 +101,7 @@ export function createHost(options: HostOptions): Host {
 
   /** Creates the process at the environment's current tick. */
   const host = (state: NodeState): Process => {
-    const weighsBodies = protocol.isModernScript === true
-    const limits = budget && flights ? { scenario, budget, flights, weighsBodies } : undefined
+    const limits = budget && flights ? { scenario, budget, flights } : undefined
     process = createProcess({ protocol, node, world, inbox, outbox, record, limits }, state)
     return process
   }

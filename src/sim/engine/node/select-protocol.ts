@@ -5,7 +5,11 @@
 
 import { findProtocol, type Protocol } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { scenarioDeclaration, scriptForNode } from '../../core/user-code/custom-protocol.ts'
+import {
+  scenarioDeclaration,
+  scriptDeclaration,
+  scriptForNode,
+} from '../../core/user-code/custom-protocol.ts'
 import { packDiagnostic, unpackDiagnostic } from '../../core/user-code/diagnostic.ts'
 import { type MemoryBudget, THREAD_BUDGET } from '../memory-budget.ts'
 import type { EngineRegistry } from '../registry.ts'
@@ -26,7 +30,7 @@ export function protocolForNode(
     return scenario.code ? guardMixedCluster(protocol) : protocol
   }
   if (registry.compile === undefined) throw new Error('the script compiler has not been loaded')
-  return registry.compile(text, scenarioDeclaration(scenario, registry))
+  return registry.compile(text, scriptDeclaration(scenario, registry))
 }
 
 /** Whether handling a message can send one. Always true with a script, whose behaviour is unknown. */

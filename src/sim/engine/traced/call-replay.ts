@@ -4,9 +4,9 @@
  */
 
 import type { Env } from '../../core/protocol.ts'
-import type { Scenario } from '../../core/scenario.ts'
+import { type Scenario, withScript } from '../../core/scenario.ts'
 import type { CallId } from '../../core/user-code/call-id.ts'
-import { scenarioDeclaration } from '../../core/user-code/custom-protocol.ts'
+import { scriptDeclaration } from '../../core/user-code/custom-protocol.ts'
 import { catchStorm } from '../../core/user-code/message-storm.ts'
 import { type ExplainedCall, explainEntry } from '../../script/explain/explain-entry.ts'
 import {
@@ -142,8 +142,8 @@ const MAX_SEARCH_ROUNDS = 100
  * stepping to the next call is fast.
  */
 export function followRun(scenario: Scenario, script: string, registry: EngineRegistry): FollowedRun {
-  const base = scenarioDeclaration(scenario, registry)
-  const coded = { ...scenario, code: { members: '', ...scenario.code, text: script } }
+  const coded = withScript(scenario, script)
+  const base = scriptDeclaration(coded, registry)
   const replay = createCallReplay(coded, registry)
   return {
     follow(name, member) {

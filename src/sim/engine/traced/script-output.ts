@@ -1,6 +1,6 @@
 /** Collects what a script prints by replaying its run, so that the output is no part of the trace or its digest. */
 
-import type { Scenario } from '../../core/scenario.ts'
+import { type Scenario, withScript } from '../../core/scenario.ts'
 import { catchStorm } from '../../core/user-code/message-storm.ts'
 import type { LineListener } from '../../script/compile-context.ts'
 import { compileProtocol } from '../../script/compile-protocol.ts'
@@ -34,7 +34,7 @@ export function createOutputReader(
   text: string,
   registry: EngineRegistry,
 ): (tick: number) => ScriptOutput {
-  const coded = { ...scenario, code: { members: '', ...scenario.code, text } }
+  const coded = withScript(scenario, text)
   let replay = startReplay(coded, text, registry)
   return (tick) => {
     const output = replay(tick)

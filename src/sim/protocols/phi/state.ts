@@ -6,7 +6,7 @@
 import { FORM, PAUSE, PHI_BOUNDS } from '../../core/math/phi.ts'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/members/belief.ts'
 import type { SettingsOf } from '../../core/parameters/cluster-parameters.ts'
-import { before, choice, number, onOrOff, type Params, valueIn } from '../../core/parameters/parameter.ts'
+import { choice, number, onOrOff, type Params, valueIn } from '../../core/parameters/parameter.ts'
 import { safeTimeoutRounds } from '../../core/parameters/timeouts.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { MAX_FUTURE } from '../parts/max-skew.ts'
@@ -112,7 +112,6 @@ export const PHI_SETTINGS = [
   number('monitors', {
     unit: 'count',
     default: (earlier) => (isDirectPekko(earlier) ? 9 : 0),
-    former: before(5, 0),
     minimum: 0,
     maximum: 256,
     applies: isDirectPekko,
@@ -135,17 +134,15 @@ export const PHI_SETTINGS = [
     rare: true,
     applies: (earlier) => valueIn(earlier, FORM) === 'cassandra',
   }),
-  onOrOff('seedGossip', { default: isGossiper, former: before(6, false), applies: isGossiper, rare: true }),
+  onOrOff('seedGossip', { default: isGossiper, applies: isGossiper, rare: true }),
   onOrOff('digestExchange', {
     default: isGossiper,
-    former: before(6, false),
     applies: mayUseDigests,
     rare: true,
   }),
   // chitchat has done so since March 2025.
   onOrOff('rememberRemoved', {
     default: isChitchat,
-    former: before(6, false),
     applies: isChitchat,
     rare: true,
   }),

@@ -6,13 +6,13 @@ import {
   ROUND_MS,
   type SettingsOf,
 } from '../../core/parameters/cluster-parameters.ts'
-import { before, choice, number, type Params, valueIn } from '../../core/parameters/parameter.ts'
+import { choice, number, type Params, valueIn } from '../../core/parameters/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 
 export const REDIS_PARAMETERS = [
   // cluster-node-timeout in redis.conf.
   number('nodeTimeoutMs', { unit: 'ms', default: 15_000, minimum: 100, maximum: 1_000_000_000 }),
-  choice('redisVersion', ['v8', 'v7.0'], { default: 'v8', former: before(6, 'v7.0' as const), rare: true }),
+  choice('redisVersion', ['v8', 'v7.0'], { default: 'v8', rare: true }),
   { ...ROUND_MS, default: 1000 },
   { ...LATENCY_MIN_TICKS, default: 1 },
   {

@@ -7,7 +7,6 @@ import {
   TICKS_PER_ROUND,
 } from '../../core/parameters/cluster-parameters.ts'
 import {
-  before,
   choice,
   type NumberParameter,
   number,
@@ -40,22 +39,15 @@ const PERIOD = { ...ROUND_MS, default: 1000 }
 const SUSPICION = onOrOff('suspicion', { default: true })
 const AWARENESS = onOrOff('awareness', { default: isMemberlist })
 /** Half the period, as in memberlist. Lifeguard's paper needs less, for its nacks: see limits.ts. */
-const PROBE_TIMEOUT = {
-  ...time(
-    'probeTimeoutMs',
-    (earlier) => probeTimeoutMs(earlier, valueIn(earlier, AWARENESS) && !isMemberlist(earlier)),
-    1,
-  ),
-  former: (rules: number, earlier: Params) =>
-    rules < 5 ? probeTimeoutMs(earlier, rules > 1 && valueIn(earlier, AWARENESS)) : undefined,
-}
+const PROBE_TIMEOUT = time('probeTimeoutMs', probeTimeoutMs, 1)
 const DYNAMIC_SUSPICION = onOrOff('dynamicSuspicion', { default: isMemberlist, applies: isSuspecting })
 // Zero switches gossip off.
 const GOSSIP_INTERVAL = time('gossipIntervalMs', (earlier) =>
   isMemberlist(earlier) ? Math.max(1, Math.floor(valueIn(earlier, PERIOD) / 5)) : 0,
 )
 
-function probeTimeoutMs(earlier: Params, isShort: boolean): number {
+function probeTimeoutMs(earlier: Params): number {
+  const isShort = valueIn(earlier, AWARENESS) && !isMemberlist(earlier)
   return Math.floor((valueIn(earlier, PERIOD) * (isShort ? 4 : 5)) / 10)
 }
 
@@ -111,7 +103,7 @@ export const SWIM_PARAMETERS = [
   { ...count('gossipNodes', 3, 1, 64), applies: (earlier: Params) => valueIn(earlier, GOSSIP_INTERVAL) > 0 },
   { ...time('gossipToDeadMs', 30_000), applies: isMemberlist, rare: true },
   // memberlist has reaped the members that left since 0.3.1.
-  onOrOff('reapLeft', { default: isMemberlist, former: before(5, false), applies: isMemberlist, rare: true }),
+  onOrOff('reapLeft', { default: isMemberlist, applies: isMemberlist, rare: true }),
   // Zero switches it off.
   time('pushPullMs', either(0, 30_000)),
   { ...time('deadReclaimMs', 0), applies: isMemberlist, rare: true },
@@ -135,13 +127,12 @@ export const SWIM_PARAMETERS = [
   // Serf's tombstone_timeout. With zero, a member that left is gossiped only until memberlist reaps it.
   {
     ...time('leftTimeoutMs', (earlier) => (isSerf(earlier) ? 86_400_000 : 0)),
-    former: before(6, 0),
     applies: isSerf,
     rare: true,
   },
   onOrOff('conflictVote', { default: isSerf, applies: isSerf, rare: true }),
   // Network coordinates only add to the size of an ack.
-  onOrOff('coordinates', { default: isSerf, former: before(5, false), applies: isSerf, rare: true }),
+  onOrOff('coordinates', { default: isSerf, applies: isSerf, rare: true }),
   { ...onOrOff('acquainted', { default: false }), rare: true },
   { ...TICKS_PER_ROUND, default: 20 },
   { ...LATENCY_MIN_TICKS, default: 1 },

@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
+import { declarationForCode } from '../../../sim/core/user-code/custom-protocol.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
 import { findWarnings } from '../../../sim/script/warnings.ts'
@@ -21,22 +22,24 @@ export function useProblems(run: RunHandle, text: string, protocol: Declaration)
   const { code, codeView, codeWarning } = useMessages()
   const runCrash = useScriptCrash(run)
   // After an edit, the crash's position may be that of other code.
-  const crash = useRun(run, ({ scenario }) => scenario.code?.text === text) ? runCrash : null
+  const running = useRun(run, ({ scenario }) => (scenario.code?.text === text ? scenario.code : undefined))
+  const crash = running ? runCrash : null
   return useMemo((): Problem[] => {
-    const compiled = compile(text, protocol)
+    const declaration = declarationForCode(protocol, running)
+    const compiled = compile(text, declaration)
     if (!compiled.ok)
       return compiled.diagnostics.map((error) => ({
         ...error,
         kind: 'error',
         message: code.diagnostic(error),
       }))
-    const warnings = findWarnings(text, protocol).map(
+    const warnings = findWarnings(text, declaration).map(
       (warning): Problem => ({ ...warning, kind: 'warning', message: codeWarning(warning) }),
     )
     if (!crash) return warnings
     const message = codeView.crashedBecause(crash.node, code.diagnostic(crash.diagnostic))
     return [{ ...crash.diagnostic, kind: 'crash', message }, ...warnings]
-  }, [text, protocol, crash, code, codeView, codeWarning])
+  }, [text, protocol, running, crash, code, codeView, codeWarning])
 }
 
 interface Props {

@@ -16,6 +16,7 @@ import {
   type Code,
   type CustomDeclaration,
   customDeclarationOf,
+  editedCode,
 } from '../../../sim/core/user-code/custom-protocol.ts'
 import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
 import { BLANK_SCRIPT } from '../../../sim/script/templates.ts'
@@ -28,8 +29,9 @@ export function originalOf({ code, protocol }: Scenario): string {
 
 /** Returns the run's script with the user's edits, or undefined if the run has no script. */
 export function draftCode(run: RunHandle, editor: EditorState): Code | undefined {
-  const code = savedCode(run.store.get().scenario)
-  return code && { ...code, ...editor.code }
+  const { scenario } = run.store.get()
+  const code = savedCode(scenario)
+  return code && editedCode(scenario.code, { ...code, ...editor.code })
 }
 
 /** Returns the scenario's script with the stored edits of its text and its declaration. */
@@ -39,7 +41,7 @@ export function savedCode({ code }: Scenario): Code | undefined {
   if (draft === null && !isEditedDeclaration(code.declares)) return code
   const text = draft ?? code.text
   const own = code.declares && readOwnCode()
-  return own?.text === text ? own : { ...code, text }
+  return editedCode(code, own?.text === text ? own : { ...code, text })
 }
 
 /** Whether the scenario's script has stored edits that have not run. A built-in listing is no such script. */
@@ -63,7 +65,7 @@ export async function runDraft(run: RunHandle, code: Code): ReturnType<Run['load
     if (isEditedDeclaration(scenario.code?.declares)) saveEditedDeclaration(null)
     settleDraft(scenario.protocol, draftKeyOf(scenario), code.text)
   })
-  return run.load({ ...scenario, params, code }).finally(unwatch)
+  return run.load({ ...scenario, params, code: editedCode(scenario.code, code) }).finally(unwatch)
 }
 
 /** Returns the scenario's parameter values that are still valid under the new declaration. */

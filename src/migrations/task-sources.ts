@@ -1,5 +1,5 @@
-/** Recognises a debugging task by the source that it starts with. */
-import { digestOfText } from '../../sim/core/records/digest.ts'
+/** Recognises a debugging task by any source that it has started with, so that its drafts are found. */
+import { digestOfText } from '../sim/core/records/digest.ts'
 
 /**
  * By task: the digest of each source that it has ever started with. Earlier releases keyed drafts by these
@@ -70,4 +70,20 @@ const TASK_SOURCES: Readonly<Record<string, readonly string[]>> = {
 export function taskOfSource(source: string): string | undefined {
   const digest = digestOfText(source)
   return Object.keys(TASK_SOURCES).find((name) => TASK_SOURCES[name]?.includes(digest))
+}
+
+export const TASK_KEY_PREFIX = 'task:'
+
+/**
+ * Renames the drafts, oldest first, that earlier releases stored under a task's source. If a task has several, the
+ * newest gets the name, and the others wait until that one is discarded.
+ */
+export function withTaskKeys(drafts: Map<string, string>): Map<string, string> {
+  for (const [origin, text] of [...drafts].reverse()) {
+    const task = taskOfSource(origin)
+    if (task === undefined || drafts.has(TASK_KEY_PREFIX + task)) continue
+    drafts.delete(origin)
+    drafts.set(TASK_KEY_PREFIX + task, text)
+  }
+  return drafts
 }
