@@ -33,6 +33,13 @@ const REGISTRY = { ...LOCAL_REGISTRY, protocols: [timestamps] }
 const MAX_SCHEDULES = 3000
 const WITHOUT_BUG = share(100)
 
+/** Leaves out relay, under which a bug in merging multiplies the messages without end. */
+function drawCase(number: number): FuzzCase {
+  const { scenario, rounds } = generateFuzzCase(SEED, number, REGISTRY)
+  const spread = scenario.params.spread === 'relay' ? 'gossip' : scenario.params.spread
+  return { scenario: { ...scenario, params: { ...scenario.params, spread } }, rounds }
+}
+
 type Timestamps = Protocol<TimestampsState>
 
 /** Plants a bug in the timestamps protocol, leaving the others unchanged. */
@@ -239,7 +246,7 @@ describe('a bug is caught by one invariant alone:', () => {
 
   test('without a bug, the same engine violates none', () => {
     for (let number = 0; number < WITHOUT_BUG; number++) {
-      const schedule = generateFuzzCase(SEED, number, REGISTRY)
+      const schedule = drawCase(number)
       const { violation } = checkFuzzCase(schedule, REGISTRY, INVARIANTS, (one) =>
         playPlanted(one, REGISTRY, {}),
       )
@@ -279,7 +286,7 @@ function firstCaught(name: string, invariant: string): FuzzCase | null {
 
 function search(bug: Bug, invariant: string): FuzzCase | null {
   for (let number = 0; number < MAX_SCHEDULES; number++) {
-    const schedule = generateFuzzCase(SEED, number, REGISTRY)
+    const schedule = drawCase(number)
     if (checkFuzzCase(schedule, REGISTRY, only(invariant), playWith(bug)).violation?.invariant === invariant)
       return schedule
   }
@@ -295,9 +302,7 @@ function playWith(bug: Bug): FuzzCaseRunner {
 }
 
 function digestsOf(bug: Bug): string[] {
-  return [0, 1, 2, 3, 4, 5].map((number) =>
-    digestOf(playPlanted(generateFuzzCase(SEED, number, REGISTRY), REGISTRY, bug).chunks),
-  )
+  return [0, 1, 2, 3, 4, 5].map((number) => digestOf(playPlanted(drawCase(number), REGISTRY, bug).chunks))
 }
 
 function eachOther({ nodes, self }: Env, see: (member: number) => void): void {

@@ -1,6 +1,5 @@
 /** Timestamp gossip with `spread: 'relay'`: its rule, its cost and its size limit. */
 import { expect, test } from 'vitest'
-import { withRelay } from '../../src/experiments/fuzz/fuzz.ts'
 import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
 import { withEdits } from '../../src/session/commands/edit-actions.ts'
 import { readScenario } from '../../src/sim/core/scenario.ts'
@@ -29,7 +28,8 @@ slowTest(
   'under random faults, every invariant holds and the listing gives the same digest',
   () => {
     for (let number = 0; number < share(200); number++) {
-      const { scenario, rounds } = withRelay(drawListingCase(listing, 1, number))
+      const { scenario: drawn, rounds } = drawListingCase(listing, 1, number)
+      const scenario = { ...drawn, params: { ...drawn.params, ...params } }
       const { played, violation } = checkFuzzCase({ scenario, rounds }, LOCAL_REGISTRY, INVARIANTS)
       expect(violation, `case ${number}`).toBeNull()
       const scripted = play({ ...scenario, code: { text: listing.text, members: '' } }, rounds)

@@ -3,7 +3,9 @@
  * line behind each violation.
  */
 
+import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { LATER_PARAMETERS } from '../../sim/core/parameters/later-parameters.ts'
+import type { Parameter } from '../../sim/core/parameters/parameter.ts'
 import { CRASHED } from '../../sim/core/records/event.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
@@ -115,13 +117,23 @@ export const SCRIPT_INVARIANTS: readonly Invariant[] = [noStorm, alive, ...INVAR
 /** Fixed, so that everyone gets the same cases and can discuss them. */
 const SEED = 1
 
+/**
+ * Leaves out two settings that a script need not handle: relay, and a single seed node, which starts with nobody to
+ * call. A failure under those would hide the mistake that the student is looking for.
+ */
+function withUsualValues(parameter: Parameter): Parameter {
+  if (parameter.kind === 'choice')
+    return { ...parameter, choices: parameter.choices.filter((choice) => choice !== 'relay') }
+  return parameter.kind === 'number' && parameter.name === 'seeds' ? { ...parameter, minimum: 2 } : parameter
+}
+
 /** Generates fuzz case `number`, with every node running the scenario's script. */
 function generateCase(about: Scenario, number: number): FuzzCase {
   const { protocol, code } = about
   const declaration = scenarioDeclaration(about, LOCAL_REGISTRY)
   // A script need not know the later parameters, so they keep the values that its own scenario has.
   const parameters = declaration.parameters.filter(({ name }) => !LATER_PARAMETERS.has(name))
-  const protocols = [{ ...declaration, parameters }]
+  const protocols = [{ ...declaration, parameters: parametersOf({ parameters }).map(withUsualValues) }]
   const { scenario, rounds } = generateFuzzCase(SEED, number, { ...LOCAL_REGISTRY, protocols })
   // Relay is never drawn, so a script is checked with it only if its own scenario relays.
   const relay = about.params.spread === 'relay' && { spread: 'relay' }

@@ -112,8 +112,6 @@ const MAX_NODES = 7
 const MIN_ROUNDS = 8
 const MORE_ROUNDS = 16
 const MAX_FAULTS = 12
-/** A single seed is valid too, but drawing it would change the cases that published `storm` seeds give. */
-const MIN_SEEDS = 2
 
 /** Upper bounds for random values, by unit. Larger values would only make runs longer. */
 const UPPER_BOUNDS = { count: 3, ms: 4000, ticks: 12, member: 0, percent: 100, ppt: 100, bit: 10, message: 0 }
@@ -145,10 +143,7 @@ export function generateFuzzCase(seed: number, number: number, registry: Registr
   }
 }
 
-/**
- * Returns the case with random calls added, or null if it takes none. They are drawn apart from the faults, so that
- * published seeds keep their cases.
- */
+/** Returns the case with about one random call a round, or null if it takes none. */
 export function withRandomCalls({ scenario, rounds }: FuzzCase, registry: Registry): FuzzCase | null {
   const { nodes, seed, params } = scenario
   const rng = createRng(seed, 0, 0, 'calls')
@@ -165,16 +160,12 @@ function randomValue(parameter: Parameter, rng: Rng): ParameterValue {
   switch (parameter.kind) {
     case 'switch':
       return rng.below(2) === 1
-    case 'choice': {
-      // Relay is fuzzed separately, so that published seeds keep their cases.
-      const choices = parameter.choices.filter((choice) => choice !== 'relay')
-      return choices[rng.below(choices.length)] as string
-    }
+    case 'choice':
+      return parameter.choices[rng.below(parameter.choices.length)] as string
     case 'members':
       return defaultOf(parameter, {})
     case 'number': {
-      const { name, maximum, unit } = parameter
-      const minimum = name === 'seeds' ? MIN_SEEDS : parameter.minimum
+      const { minimum, maximum, unit } = parameter
       return minimum + rng.below(Math.max(1, Math.min(maximum, UPPER_BOUNDS[unit]) - minimum + 1))
     }
   }

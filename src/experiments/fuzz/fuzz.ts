@@ -45,7 +45,7 @@ interface Counterexample {
 export interface FuzzReport {
   readonly schedules: number
   readonly seed: number
-  /** The combined digest of all runs without calls or relay. */
+  /** The combined digest of all runs without calls. */
   readonly digest: string
   /** The number of runs in which each fault kind took effect and each outcome occurred. */
   readonly happened: Readonly<Record<string, number>>
@@ -100,9 +100,6 @@ export function runFuzzer(
     const withCalls = number % CALLS_EVERY === 0 ? withRandomCalls(schedule, registry) : null
     const called = withCalls && check(number, withCalls)
     if (called && digestHex(lastDigest(called)) !== digestHex(last)) count('call')
-
-    const relayed = withRelay(schedule)
-    if (relayed) check(number, relayed)
   }
   const missing = required.filter((what) => happened.get(what) === 0)
   return {
@@ -113,12 +110,6 @@ export function runFuzzer(
     missing,
     broken,
   }
-}
-
-/** Returns the case with relay, or null if its protocol has no such setting. */
-export function withRelay({ scenario, rounds }: FuzzCase): FuzzCase | null {
-  if (scenario.params.spread === undefined) return null
-  return { scenario: { ...scenario, params: { ...scenario.params, spread: 'relay' } }, rounds }
 }
 
 function lastDigest({ chunks }: FinishedRun): Digest {
