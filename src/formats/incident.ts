@@ -47,24 +47,13 @@ export const MAX_LINE_LENGTH = 100_000
 /** ISO 8601. If no time has a zone, they are as logged. Otherwise a time without one is in UTC. */
 export const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:?\d\d)?$/
 
-/**
- * Release 1.0.0 refuses a file whose `events` have one of these kinds, but only warns of an unknown top-level key.
- * So these events are written under `facts`, and that release can still replay the rest.
- */
-const isUnderFacts = ({ kind }: LoggedEvent): boolean => kind === 'cluster-up' || kind === 'promoted'
-
 /** Returns the file's text, with one event per line, or an error if the reader would refuse it. */
 export function writeIncident({ system, undated, unzoned, members, events }: Incident): Result<string> {
   const tooLong = err('too-long-for-file', { maximum: MAX_FILE_LENGTH })
   if (events.length > MAX_INCIDENT_EVENTS) return tooLong
   const list = (items: readonly object[]): string =>
     `[${items.map((item) => `\n    ${JSON.stringify(item)}`).join(',')}\n  ]`
-  const listEvents = (some: readonly LoggedEvent[]): string => list(writtenEvents(some, unzoned))
-  // `events` must not be empty.
-  const facts = events.every(isUnderFacts) ? [] : events.filter(isUnderFacts)
-  const main = facts.length > 0 ? events.filter((event) => !isUnderFacts(event)) : events
-  const factsEntry = facts.length > 0 ? `,\n  "facts": ${listEvents(facts)}` : ''
-  const text = `{\n  "version": 1,\n  "system": "${system}",${undated ? '\n  "undated": true,' : ''}\n  "members": ${list(members)},\n  "events": ${listEvents(main)}${factsEntry}\n}\n`
+  const text = `{\n  "version": 1,\n  "system": "${system}",${undated ? '\n  "undated": true,' : ''}\n  "members": ${list(members)},\n  "events": ${list(writtenEvents(events, unzoned))}\n}\n`
   return text.length > MAX_FILE_LENGTH ? tooLong : ok(text)
 }
 
@@ -82,6 +71,7 @@ export function readWrittenIncident(field: Field): Incident {
   const system = readChoice(required(fields.system), LOGGED_SYSTEMS)
   const members = itemsOf(fields.members, 1, MAX_INCIDENT_MEMBERS).map(readMember)
   const main = itemsOf(fields.events, 1, MAX_INCIDENT_EVENTS)
+  // Stored files may hold some of their events under this key.
   const facts = isGiven(fields.facts) ? itemsOf(fields.facts, 0, MAX_INCIDENT_EVENTS - main.length) : []
   const events = [...main, ...facts].map((item) => readEvent(item, members.length))
   const undated = readFlag(fields.undated)

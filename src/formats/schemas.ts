@@ -417,7 +417,7 @@ const INCIDENT = object<typeof INCIDENT_KEYS>(
     events: list(LOGGED_EVENT, 1, MAX_INCIDENT_EVENTS),
     facts: {
       ...list(LOGGED_EVENT, 0, MAX_INCIDENT_EVENTS),
-      description: 'Further events, of the kinds that release 1.0.0 does not know. They are merged by time.',
+      description: 'Further events, which are merged with the others by time.',
     },
   },
   ['system', 'members', 'events'],

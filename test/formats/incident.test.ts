@@ -42,16 +42,17 @@ test('an incident is read as it was written, and fits its schema', () => {
   }
 })
 
-test('the kinds that 1.0.0 would refuse are written under a key that it ignores, and read back', () => {
+test('every kind is written under events, and those that a stored file has under facts are merged by time', () => {
   const kinds = ['cluster-down', 'promoted', 'cluster-up', 'demoted'] as const
   const events = kinds.map((kind, timeMs) => ({ timeMs, kind, observer: 0, subject: null }))
   const one: Incident = { system: 'redis', members: [{ name: 'a' }], events }
   const file = JSON.parse(textOf(one))
-  expect(file.events.map(({ kind }) => kind)).toEqual(['cluster-down', 'demoted'])
-  expect(new Ajv({ strict: true, strictRequired: false }).validate(SCHEMAS.incident, file)).toBe(true)
-  for (const each of [one, { ...one, events: events.slice(1, 3) }])
-    expect(contentOf(textOf(each))).toEqual({ kind: 'incident', incident: each, warnings: [] })
-  expect(JSON.parse(textOf(incident))).not.toHaveProperty('facts')
+  expect(file.events.map(({ kind }) => kind)).toEqual(kinds)
+  const [down, promoted, up, demoted] = file.events
+  for (const each of [file, { ...file, events: [down, demoted], facts: [promoted, up] }]) {
+    expect(new Ajv({ strict: true, strictRequired: false }).validate(SCHEMAS.incident, each)).toBe(true)
+    expect(contentOf(JSON.stringify(each))).toEqual({ kind: 'incident', incident: one, warnings: [] })
+  }
 })
 
 test('times that had no zone are saved without one, and a file with zones stays in UTC', () => {
