@@ -95,7 +95,7 @@ test('the same seed gives the same report, and another seed another', async () =
 })
 
 slowTest(
-  "npm run lab reads from the caller's folder, and falls back to the project root",
+  "npm run lab reads from the caller's folder, and not from the project root",
   () => {
     const caller = mkdtempSync(join(tmpdir(), 'caller-'))
     onTestFinished(() => rmSync(caller, { recursive: true }))
@@ -109,7 +109,7 @@ slowTest(
         stdio: 'pipe',
       })
     expect(JSON.parse(String(run('scenario.json')))).toMatchObject({ nodes: 3 })
-    expect(() => run('package.json')).toThrow('package.json: There is no field called "name".')
+    expect(() => run('package.json')).toThrow(/package\.json.*(no such file|not found|does not exist)/i)
   },
   60_000,
 )
