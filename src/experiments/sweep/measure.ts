@@ -43,20 +43,10 @@ export type OutcomeUnit =
  * by an earlier version may lack them.
  */
 export function isFigure(outcome: string): boolean {
-  return figureRankOf(outcome) >= 0
+  return FIGURES.includes(outcome)
 }
 
-/** In the order in which they were added. */
-const FIGURES = [
-  ['allDetected', 'firstDetected', 'falsePositives'],
-  ['pausedFlaps'],
-  ['messageRate', 'byteRate'],
-]
-
-/** Returns a number that is higher for a figure that was added later, and −1 for any other outcome. */
-export function figureRankOf(outcome: string): number {
-  return FIGURES.findIndex((names) => names.includes(outcome))
-}
+const FIGURES = ['allDetected', 'firstDetected', 'falsePositives', 'pausedFlaps', 'messageRate', 'byteRate']
 
 export const MILLION = 1_000_000
 

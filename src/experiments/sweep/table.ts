@@ -11,7 +11,7 @@ import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { scriptCsv } from '../csv.ts'
 import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../statistics.ts'
 import { type BlockResult, blocksOf, measuredOutcomes, type TrialBlock } from './block.ts'
-import { figureRankOf, isFigure, MILLION, type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
+import { isFigure, MILLION, type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
 import type { Cell, SweepPlan } from './plan.ts'
 
 export interface Row {
@@ -149,26 +149,20 @@ const COLUMNS = [
   ...(['mean', 'low', 'high', 'sd', 'p05', 'p50', 'p95'] as const),
 ]
 
-/** Scripts may read rows by position, so the figures, which were added later, are listed separately, the newest last. */
-function splitFigures(all: readonly Row[]): Record<'rows' | 'figures', readonly Row[]> {
-  return {
-    rows: all.filter(({ outcome }) => !isFigure(outcome)),
-    figures: all
-      .filter(({ outcome }) => isFigure(outcome))
-      .sort((a, b) => figureRankOf(a.outcome) - figureRankOf(b.outcome)),
-  }
-}
-
 /** Formats the rows as JSON, with the plan needed to reproduce them. */
 export function asJson(rows: readonly Row[], plan: string, rules = RULES_EDITION): string {
   const withMs = rows.map((row) => (row.roundMs ? { ...row, ms: statisticsInMs(row, row.roundMs) } : row))
-  return JSON.stringify({ rules, plan: JSON.parse(plan) as unknown, ...splitFigures(withMs) })
+  return JSON.stringify({
+    rules,
+    plan: JSON.parse(plan) as unknown,
+    rows: withMs.filter(({ outcome }) => !isFigure(outcome)),
+    figures: withMs.filter(({ outcome }) => isFigure(outcome)),
+  })
 }
 
 /** Formats the rows as CSV, by default for scripts, followed by the plan needed to reproduce them. */
 export function asCsv(rows: readonly Row[], plan: string, write = scriptCsv): string {
-  const ordered = Object.values(splitFigures(rows)).flat()
-  const withMs = ordered.flatMap((row) => (row.roundMs ? [row, comparableRow(row)] : [row]))
+  const withMs = rows.flatMap((row) => (row.roundMs ? [row, comparableRow(row)] : [row]))
   return write([COLUMNS, ...withMs.map((row) => COLUMNS.map((name) => row[name]))], plan)
 }
 
