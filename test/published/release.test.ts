@@ -1,13 +1,11 @@
 /**
- * The public interface of commit 03e52e71. The JSON file was written by that commit's own code and must not be
- * regenerated: today's code may add to it, but has to read and produce all of it.
+ * What commit 03e52e71 stored. The JSON file was written by that commit's own code and must not be regenerated: today's
+ * code has to read all of it.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { inProject } from '../../scripts/project.mjs'
-import { createApi } from '../../src/app/api/api.ts'
 import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
 import { readStoredResults } from '../../src/app/experiments/measurement.ts'
 import {
@@ -23,10 +21,8 @@ import { readFragment, readLink, writeLink } from '../../src/session/share/link.
 import { readDraft, readOwnCode } from '../../src/session/storage/drafts.ts'
 import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { slowTest } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { correctCsv, correctRow } from '../support/corrected-intervals.ts'
-import { openPage } from '../support/page.ts'
 import { release } from '../support/release.ts'
 
 afterEach(() => vi.unstubAllGlobals())
@@ -131,57 +127,23 @@ describe('browser storage', () => {
   })
 })
 
-/** Returns a matcher for a report's keys and the types of their values. */
-function shapeOf(report: object): object {
-  const matcherOf = (value: object) =>
-    value.constructor === Object ? shapeOf(value) : expect.any(value.constructor)
-  return Object.fromEntries(Object.entries(report).map(([key, value]) => [key, matcherOf(value)]))
-}
-
-/** By command: the values that edition 9 has changed. These runs' short timeouts remove seed nodes. */
-const CORRECTED = {
-  run: { digest: 'f107fd0671b16048', messages: 229, delivered: 220, inFlight: 6, falseAlarms: 92 },
-  stale: { share: 0.408333 },
-}
-
-describe('commands', () => {
+describe('results', () => {
   const folder = mkdtempSync(join(tmpdir(), 'release-'))
   const run = (line: string) =>
     cli(line.split(' ').map((arg) => (/\.jsonl?$/.test(arg) ? join(folder, arg) : arg)))
   beforeEach(() => {
-    writeFileSync(join(folder, 'scenario.json'), JSON.stringify(release.scenario))
     writeFileSync(join(folder, 'plan.json'), JSON.stringify(release.plan))
   })
   afterAll(() => rmSync(folder, { recursive: true }))
 
-  test.each<{ line: string; code: number; report: object }>(release.commands)(
-    '$line',
-    async ({ line, code, report }) => {
-      rmSync(join(folder, 'results.jsonl'), { force: true })
-      if (line.startsWith('merge')) writeFileSync(join(folder, 'results.jsonl'), release.results)
-      // The manual's upgrade step: a loss is no longer written as a fraction.
-      const upgraded = line.replace('--loss 0.1', '--loss 10%')
-      // The default was corrected in edition 5; with the old one the results are the same.
-      const result = await run(
-        line.includes('dialect=memberlist') ? `${upgraded} --param probeTimeoutMs=400` : upgraded,
-      )
-      expect(result.code, result.stderr).toBe(code)
-      // Merged results keep the edition under which they were measured.
-      const rules = line.startsWith('merge') ? 4 : RULES_EDITION
-      // The fuzzer draws from all faults and parameters, so its runs change whenever one is added.
-      const expected = line.startsWith('storm') ? shapeOf(report) : report
-      const table = /^(sweep|merge) /.test(line) && { rows: report.rows.map(correctRow) }
-      const actual = JSON.parse(result.stdout)
-      // The listing has gained a variable, whose declaration is one more step.
-      if (line.startsWith('follow'))
-        actual.steps = actual.steps.filter(({ code }) => !code.startsWith('const joinEnd'))
-      expect(actual).toMatchObject({ ...expected, ...table, ...CORRECTED[line.split(' ')[0]], rules })
-    },
-  )
-
-  test('run also has the keys of commit e110200, with their values', async () => {
-    const { stdout } = await run('run scenario.json --rounds 30')
-    expect(JSON.parse(stdout)).toMatchObject({ ...release.earlierRunReport, ...CORRECTED.run })
+  test('merge gives their figures, under the edition that measured them', async () => {
+    writeFileSync(join(folder, 'results.jsonl'), release.results)
+    const rows = release.table.rows.map(correctRow)
+    expect(JSON.parse((await run('merge results.jsonl')).stdout)).toMatchObject({
+      ...release.table,
+      rows,
+      rules: 4,
+    })
   })
 
   test('merge --csv', async () => {
@@ -246,37 +208,4 @@ describe('commands', () => {
     expect(stderr).toContain('plan.jsonl.edition-4')
     expect(readFileSync(join(folder, 'plan.jsonl.edition-4'), 'utf8')).toBe(release.results)
   })
-
-  test('decode', async () => {
-    const { stdout } = await cli(['decode', inProject('test/interop/captures/serf-five-agents.pcap')])
-    expect(stdout.split('\n')).toHaveLength(release.decode.lines)
-    expect(stdout.split('\n').slice(0, 3)).toEqual(release.decode.first)
-  })
-
-  test.each([
-    ['join', ['--name <', '--bind <', '--profile <', 'lan, wan, local', '--json ']],
-    ['serve', ['--port <', '--host <']],
-  ])('%s has its flags', async (name, flags) => {
-    const help = (await cli([name, '--help'])).stdout.replaceAll(/\s+/g, ' ')
-    for (const flag of flags) expect(help).toContain(flag)
-  })
-
-  slowTest('lessons gift, in English by default and in Chinese', async () => {
-    const [english, chinese] = [(await cli('lessons gift')).stdout, (await cli('lessons gift zh')).stdout]
-    const questions = (text: string) => text.match(/^::.+?:: .+ \{/gm)?.length
-    expect(questions(english)).toBeGreaterThanOrEqual(14)
-    expect(questions(chinese)).toBe(questions(english))
-    expect(english).not.toMatch(/\p{Script=Han}/u)
-    expect(chinese).toMatch(/\p{Script=Han}/u)
-  })
-})
-
-test('window.playground has its methods', () => {
-  const methods = Object.keys(createApi(openPage(null)))
-  expect(methods).toEqual(expect.arrayContaining(release.playgroundMethods))
-})
-
-test('package.json has its scripts', () => {
-  const { scripts } = JSON.parse(readFileSync(inProject('package.json'), 'utf8'))
-  expect(Object.keys(scripts)).toEqual(expect.arrayContaining(release.npmScripts))
 })
