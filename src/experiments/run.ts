@@ -75,10 +75,6 @@ export interface DeathReport {
   readonly firstDeadRound: number | null
   readonly allDeadRound: number | null
   readonly restartedRound: number | null
-  /** The earlier name of `firstSuspicionRound`. */
-  readonly firstStaleRound: number | null
-  /** The earlier name of `allSuspicionRound`. */
-  readonly lastStaleRound: number | null
 }
 
 /** Creates a reporter that reads a trace chunk by chunk and summarises it. */
@@ -173,8 +169,6 @@ export function reportDeath(death: Death, detectedTick: number | null, timeBase:
     firstDeadRound: round(death.firstDeadTick),
     allDeadRound: round(death.allDeadTick),
     restartedRound: round(death.restartTick),
-    firstStaleRound: round(death.firstSuspicionTick),
-    lastStaleRound: round(death.allSuspicionTick),
   }
 }
 

@@ -154,7 +154,7 @@ export function readAction(raw: unknown, context: ActionContext): Result<Action>
   const [low, high] = fault.ordered ?? []
   if (low && high && Number(params.value[low]) > Number(params.value[high]))
     return err('out-of-order', { low, high })
-  // Older releases refuse a call's `only`, so it is left out unless it is set.
+  // A call's `only` is left out unless it is set, which keeps the keys of stored results.
   const { only, ...values } = params.value
   return ok({ ...values, ...(only && { only }), at: at.value, kind: fault.kind })
 }

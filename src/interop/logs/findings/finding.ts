@@ -14,7 +14,7 @@ export const SHOWN_KINDS = [
   'accuses-many',
 ] as const
 
-/** The kinds that only repeat the table or an observation. They remain because `--json` has always listed them. */
+/** The kinds that only repeat the table or an observation. Only `--json` lists them. */
 const JSON_KINDS = [
   'lost-together',
   'accused-by-many',
