@@ -93,7 +93,8 @@ export const lossy: Challenge = {
     actions: [{ at: LOSS_TICK, kind: 'loss', percent: MIN_LOSS_PERCENT }],
   },
   viewState: { view: 'graph' },
-  startTick: LOSS_TICK,
+  // A round later, so that the page lists the loss as in force.
+  startTick: LOSS_TICK + 10,
   roundsPerSecond: 8,
   sliders: [{ name: 'tFailMs', minimum: 500, maximum: MAX_TIMEOUT_MS, step: 250 }, FANOUT],
   allows: ({ kind }) => kind === 'loss',
