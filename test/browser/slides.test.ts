@@ -116,6 +116,8 @@ test('once the reader uses a lesson, it has the clicker until Escape', async ({ 
   await page.keyboard.press('PageDown')
   await expect(frame.locator('.page')).toHaveAttribute('data-phase', 'run')
   await expect(frame.locator('.lesson-place')).toBeFocused()
+  // The phase changes at once, but the lesson then seeks to its start, which would override the seek below.
+  await expect.poll(() => frame.evaluate(async () => (await window.playground.state()).playing)).toBe(true)
   await page.keyboard.press('Escape')
   await page.locator('input').focus()
   // The run plays on to its answer, which would move the focus to the card.
