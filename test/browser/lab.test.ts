@@ -162,13 +162,14 @@ test('a .js file opens in the editor, and its numbers are shown as it stores the
 
 test('a .js file in a code page opens, unless that is outside its comments', async ({ page }) => {
   await openPage(page)
-  await button(page, 'Share').click()
-  const open = (line: string) =>
-    page.locator('dialog[open] input[type=file]').setInputFiles({
+  const open = async (line: string) => {
+    await button(page, 'Share').click()
+    await page.locator('dialog[open] input[type=file]').setInputFiles({
       name: 'mine.js',
       mimeType: 'text/javascript',
       buffer: Buffer.from(`let memberList = []\n${line}`, 'latin1'),
     })
+  }
   await open('let unit = "Größe"')
   await expect(page.getByRole('alert').first()).toContainText(/Line 2, column 15: .* choose UTF-8/)
   await open('// Größe')

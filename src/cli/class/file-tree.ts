@@ -5,7 +5,7 @@ import { basename, join, resolve, sep } from 'node:path'
 import { CliError, reasonOf } from '../errors.ts'
 import { byName, isFolder } from '../paths.ts'
 import { decodeFileName } from './file-name.ts'
-import { readZip, type ZipEntry } from './zip.ts'
+import type { ZipEntry } from './zip.ts'
 
 interface Place {
   readonly name: string
@@ -109,6 +109,8 @@ export async function openZip(file: FileNode, maxBytes: number): Promise<FolderN
     throw new CliError(`The zip files are nested deeper than the limit of ${MAX_ZIP_DEPTH}.`)
   if (file.size > maxBytes)
     throw new CliError(`The zip file is larger than the limit of ${describeSize(maxBytes)}.`)
+  // Every command imports this file, and few need zip.js.
+  const { readZip } = await import('./zip.ts')
   const entries = (await readZip(await file.read())).map((entry) => ({
     entry,
     parts: entry.name.split('/').filter((part) => !['', '.', '..'].includes(part)),

@@ -10,6 +10,7 @@ import {
   readFile,
   TOO_LONG,
 } from '../../../formats/reader.ts'
+import { decodeScript } from '../../../formats/script-encoding.ts'
 import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../../../formats/script-file.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
@@ -74,9 +75,7 @@ async function openScriptFile(page: Page, file: File): Promise<void> {
 
 async function readScript(file: File): Promise<Result<string>> {
   const bytes = await readBytes(file)
-  if (!bytes.ok) return bytes
-  const { decodeScript } = await loadWithRetry(() => import('../../../formats/script-encoding.ts'))
-  const decoded = decodeScript(bytes.value)
+  const decoded = bytes.ok ? decodeScript(bytes.value) : bytes
   if (!decoded.ok) return decoded
   const text = withUnixLineEndings(decoded.value)
   return text.length > MAX_SCRIPT_LENGTH ? err('too-long', { maximum: MAX_SCRIPT_LENGTH }) : ok(text)
