@@ -75,6 +75,10 @@ export interface DeathReport {
   readonly firstDeadRound: number | null
   readonly allDeadRound: number | null
   readonly restartedRound: number | null
+  /** The same as `firstSuspicionRound`. */
+  readonly firstStaleRound: number | null
+  /** The same as `allSuspicionRound`. */
+  readonly lastStaleRound: number | null
 }
 
 /** Creates a reporter that reads a trace chunk by chunk and summarises it. */
@@ -169,6 +173,8 @@ export function reportDeath(death: Death, detectedTick: number | null, timeBase:
     firstDeadRound: round(death.firstDeadTick),
     allDeadRound: round(death.allDeadTick),
     restartedRound: round(death.restartTick),
+    firstStaleRound: round(death.firstSuspicionTick),
+    lastStaleRound: round(death.allSuspicionTick),
   }
 }
 

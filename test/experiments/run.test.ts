@@ -40,6 +40,8 @@ describe('a run from the command line', () => {
         firstDeadRound: 59,
         allDeadRound: 59,
         restartedRound: null,
+        firstStaleRound: 39,
+        lastStaleRound: 39,
       },
     ])
     expect(runScenario(killed, 39).killed).toMatchObject([

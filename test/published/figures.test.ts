@@ -18,11 +18,7 @@ import { correctCsv, correctRow } from '../support/corrected-intervals.ts'
 import { contentOf } from '../support/files.ts'
 
 const read = (name) => readFileSync(join(import.meta.dirname, name), 'utf8')
-// The reports have other names for two of today's keys.
-const recorded = read('figures.json')
-  .replaceAll('firstStaleRound', 'firstSuspicionRound')
-  .replaceAll('lastStaleRound', 'allSuspicionRound')
-const releases = Object.entries(JSON.parse(recorded))
+const releases = Object.entries(JSON.parse(read('figures.json')))
 const folder = mkdtempSync(join(tmpdir(), 'figures-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 afterEach(() => {
