@@ -13,8 +13,17 @@ const MODEL = ['sim/core', 'sim/protocols', 'sim/faults', 'sim/trace']
 
 const READ_BY_MODEL = ['sim/core', 'sim/trace', 'session', 'ui/draw', 'ui', 'locales']
 
-/** The folders, packages and package scopes that each folder may import, besides itself. */
-const ALLOWED: Readonly<Record<string, readonly string[]>> = {
+type Table = Readonly<Record<string, readonly string[]>>
+
+/** The rows of the features. Each has its logic at its top, its components in `page` and its commands in `cli`. */
+const FEATURE_ROWS: Table = {}
+
+/** The only files of a feature that code outside it may import. */
+const ENTRIES: Table = {}
+
+/** The folders, packages and package scopes that each folder may import, besides itself. `features` stands for `ENTRIES`. */
+const ALLOWED: Table = {
+  ...FEATURE_ROWS,
   'sim/core': [],
   'sim/protocols': ['sim/core'],
   'sim/faults': ['sim/core'],
@@ -148,15 +157,21 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
 
 /** Returns the row of the table that a path belongs to. A nested folder may have a row of its own. */
 function rowOf(path: string): string {
-  const [root, top = '', nested] = path.split('/')
+  const [root, ...folders] = path.split('/')
   if (root !== 'src') return path
-  return `${top}/${nested}` in ALLOWED ? `${top}/${nested}` : top
+  const nested = [3, 2].map((depth) => folders.slice(0, depth).join('/'))
+  return nested.find((row) => row in ALLOWED) ?? folders[0]
 }
 
-/** Returns the name that the table has for an imported file or package. */
-function nameOf(path: string, specifier: string): string {
-  if (specifier.startsWith('.')) return rowOf(posix.join(posix.dirname(path), specifier))
-  return specifier.startsWith('node:') ? 'node:' : specifier.replace(/\/.*/, '')
+const featureOf = (path: string) => /^src\/features\/(\w+)\//.exec(path)?.[1]
+
+/** Returns the name that the table has for an imported file or package. An import into a feature also has its `entry`. */
+function resolve(path: string, specifier: string): { name: string; entry?: string } {
+  if (specifier.startsWith('node:')) return { name: 'node:' }
+  if (!specifier.startsWith('.')) return { name: specifier.replace(/\/.*/, '') }
+  const target = posix.join(posix.dirname(path), specifier)
+  const entersFeature = featureOf(target) && featureOf(target) !== featureOf(path)
+  return entersFeature ? { name: 'features', entry: target } : { name: rowOf(target) }
 }
 
 function readFile(path: string) {
@@ -167,10 +182,12 @@ function readFile(path: string) {
     ({ start, end }) => /^import\(\s*'([^']+)',?\s*\)$/.exec(text.slice(start, end))?.[1] ?? [],
   )
   const specifiers = [...requests.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []), ...dynamic]
+  const resolved = specifiers.map((specifier) => resolve(path, specifier))
   return {
     path,
     row: rowOf(path),
-    imports: specifiers.map((specifier) => nameOf(path, specifier)),
+    imports: resolved.map(({ name }) => name),
+    entries: resolved.flatMap(({ entry }) => entry ?? []),
     hidesImports: [...text.matchAll(/\bimport(\(|\.meta\.glob\b)/g)].length > dynamic.length,
   }
 }
@@ -186,6 +203,29 @@ test('every folder imports only what the table allows', () => {
       .map((name) => `${path} imports ${name}`),
   )
   expect(forbidden).toEqual([])
+})
+
+test('a feature is reached only through its entry files, and each of them is used', () => {
+  const listed = Object.entries(ENTRIES).flatMap(([feature, names]) =>
+    names.map((name) => `src/features/${feature}/${name}`),
+  )
+  expect(new Set(files.flatMap(({ entries }) => entries))).toEqual(new Set(listed))
+})
+
+test('the playground does not depend on what is built on it', () => {
+  const rows = Object.keys(ALLOWED).filter((row) =>
+    /^(sim|migrations|analysis|session|ui|model|views)\b/.test(row),
+  )
+  expect(rows.filter((row) => ALLOWED[row].some((name) => name.startsWith('features')))).toEqual([])
+})
+
+test('a feature’s logic imports neither React nor Node, nor its own components or commands', () => {
+  const isInterface = (name) => /^(react|node:|app$|cli$)|\/(page|cli)$/.test(name)
+  const offending = Object.entries(FEATURE_ROWS)
+    .filter(([row]) => !isInterface(row))
+    .flatMap(([row, allowed]) => allowed.filter(isInterface).map((name) => `${row} imports ${name}`))
+  // Sockets and encryption are what a node in a real cluster is made of, and only the command runs one.
+  expect(offending.filter((line) => line !== 'features/live imports node:')).toEqual([])
 })
 
 test('the table has a row for every folder, and no other', () => {
