@@ -11,7 +11,9 @@ import { typefaceLicence } from './scripts/vite/typeface-licence.ts'
 import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
-  /src\/(model|views|ui|session|app\/(?!lessons|experiments|thumbnails\/))/.test(id) &&
+  /src\/(model|views|ui|session|app\/(?!lessons|experiments|thumbnails\/)|features\/(lab|logs)\/page)/.test(
+    id,
+  ) &&
   // These come with their texts in every language.
   !/views\/code\/|original-panel/.test(id)
 

@@ -16,10 +16,64 @@ const READ_BY_MODEL = ['sim/core', 'sim/trace', 'session', 'ui/draw', 'ui', 'loc
 type Table = Readonly<Record<string, readonly string[]>>
 
 /** The rows of the features. Each has its logic at its top, its components in `page` and its commands in `cli`. */
-const FEATURE_ROWS: Table = {}
+const FEATURE_ROWS: Table = {
+  'features/logs': [
+    'sim/core',
+    'sim/engine',
+    'sim/trace',
+    'session',
+    'formats',
+    'features/logs/messages',
+    '@exodus',
+  ],
+  'features/logs/cli': [
+    'sim/core',
+    'sim/trace',
+    'formats',
+    'locales',
+    'cli',
+    'features/logs',
+    'features/logs/messages',
+    'commander',
+    'node:',
+  ],
+  'features/logs/messages': ['locales'],
+  'features/logs/page': [
+    'sim/core',
+    'sim/trace',
+    'session',
+    'formats',
+    'ui',
+    'ui/draw',
+    'model',
+    'model/logged',
+    'views',
+    'locales',
+    'app',
+    'features/logs',
+    'react',
+  ],
+}
 
 /** The only files of a feature that code outside it may import. */
-const ENTRIES: Table = {}
+const ENTRIES: Table = {
+  logs: [
+    'cli/logs.ts',
+    'incident-file.ts',
+    'messages/en/log-findings.ts',
+    'messages/en/logs.ts',
+    'messages/zh/log-findings.ts',
+    'messages/zh/logs.ts',
+    'page/imported-logs.ts',
+    'page/incident-share.tsx',
+    'page/log-file.ts',
+    'page/log-request.ts',
+    'page/logs-dialog.tsx',
+    'page/replay/replay-bars.tsx',
+    'page/replay/replay-panel.tsx',
+    'page/time-question.tsx',
+  ],
+}
 
 /** The folders, packages and package scopes that each folder may import, besides itself. `features` stands for `ENTRIES`. */
 const ALLOWED: Table = {
@@ -42,14 +96,23 @@ const ALLOWED: Table = {
   // A plan's protocol axis gives each protocol the settings of the playground's menu.
   experiments: ['sim/invariants', ...MODEL, 'migrations', 'session', 'sim/engine', 'sim/script'],
   // The reader of files, which the page, the command and the library share.
-  formats: [...MODEL, 'migrations', 'session', 'experiments', 'locales', 'jsonc-parser', '@exodus', 'acorn'],
+  formats: [
+    'features',
+    ...MODEL,
+    'migrations',
+    'session',
+    'experiments',
+    'locales',
+    'jsonc-parser',
+    '@exodus',
+    'acorn',
+  ],
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
   // The page reads configuration files too, so this part may not use Node.
   'interop/config': ['formats', 'sim/core', 'sim/engine', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
-  // And logs.
-  'interop/logs': ['sim/core', 'sim/trace', 'sim/engine', 'locales', '@exodus'],
   cli: [
+    'features',
     'sim/core',
     'sim/protocols',
     'sim/trace',
@@ -60,7 +123,7 @@ const ALLOWED: Table = {
     'sim/invariants',
     'formats',
     'interop/config',
-    'interop/logs',
+
     'interop',
     'lessons',
     'lessons/exercises',
@@ -81,7 +144,7 @@ const ALLOWED: Table = {
   library: ['sim/core', 'sim/trace', 'sim/engine', 'session', 'experiments', 'formats', 'sim/invariants'],
   'index.ts': ['sim/core', 'experiments', 'sim/invariants', 'library'],
   element: ['session', 'app'],
-  locales: ['sim/core'],
+  locales: ['features', 'sim/core'],
   // The building blocks of pictures and of the UI, which do not depend on a run.
   'ui/draw': ['locales', '@fontsource-variable'],
   ui: ['locales', 'react', '@floating-ui'],
@@ -123,6 +186,7 @@ const ALLOWED: Table = {
   ],
   // Everything but the engine: the shell never sees a thread.
   app: [
+    'features',
     ...MODEL,
     'migrations',
     'lessons',
@@ -131,7 +195,7 @@ const ALLOWED: Table = {
     'experiments',
     'formats',
     'interop/config',
-    'interop/logs',
+
     'sim/invariants',
     'ui/chart',
     'ui/draw',

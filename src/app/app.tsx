@@ -31,9 +31,9 @@ import { modeOf } from './shell-mode.ts'
 import './page.css'
 import './modes.css'
 
-const ReplayFoot = lazy(async () => (await import('./playground/replay/replay-bars.tsx')).ReplayFoot)
+const ReplayFoot = lazy(async () => (await import('../features/logs/page/replay/replay-bars.tsx')).ReplayFoot)
 const ReplayTransport = lazy(
-  async () => (await import('./playground/replay/replay-bars.tsx')).ReplayTransport,
+  async () => (await import('../features/logs/page/replay/replay-bars.tsx')).ReplayTransport,
 )
 const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)

@@ -1,6 +1,8 @@
 /** Everything that lies over the page: dialogs, notices and the toast. */
 
 import { useEffect } from 'react'
+import { LogsForm } from '../features/logs/page/logs-dialog.tsx'
+import { TimeQuestionDialog } from '../features/logs/page/time-question.tsx'
 import { useShown } from '../model/use-run.ts'
 import type { SessionProps } from '../session/session.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
@@ -16,8 +18,6 @@ import { StorageNotices } from './notices/storage-notices.tsx'
 import { Toasts } from './notices/toast.tsx'
 import { usePage } from './page.ts'
 import { FaultDialog } from './playground/faults/fault-dialog.tsx'
-import { LogsForm } from './playground/logs/logs-dialog.tsx'
-import { TimeQuestionDialog } from './playground/logs/time-question.tsx'
 import { useLabRoute } from './playground/script/open-lab.ts'
 import { SettingsForm } from './playground/settings/settings-form.tsx'
 import { SharePanel } from './playground/share/share-panel.tsx'

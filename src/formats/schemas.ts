@@ -5,6 +5,18 @@
 
 import { MEASURES } from '../experiments/sweep/measures.ts'
 import { MAX_CELLS, MAX_SEED, MAX_TRIALS, type PLAN_KEYS } from '../experiments/sweep/plan.ts'
+import {
+  type INCIDENT_KEYS,
+  type LINE_KEYS,
+  type LOGGED_EVENT_KEYS,
+  LOGGED_KINDS,
+  MAX_INCIDENT_EVENTS,
+  MAX_INCIDENT_MEMBERS,
+  MAX_LINE_LENGTH,
+  MAX_NAME_LENGTH,
+  type MEMBER_KEYS,
+  TIME,
+} from '../features/logs/incident-file.ts'
 import { enFaultFields, enFaults } from '../locales/en/faults.ts'
 import { enParameters } from '../locales/en/settings.ts'
 import { enViewNames } from '../locales/en/views.ts'
@@ -33,18 +45,6 @@ import {
 import { FAULTS } from '../sim/faults/registry.ts'
 import { DECLARATIONS } from '../sim/protocols/registry.ts'
 import { LOGGED_DETAILS, LOGGED_SYSTEMS } from '../sim/trace/incident.ts'
-import {
-  type INCIDENT_KEYS,
-  type LINE_KEYS,
-  type LOGGED_EVENT_KEYS,
-  LOGGED_KINDS,
-  MAX_INCIDENT_EVENTS,
-  MAX_INCIDENT_MEMBERS,
-  MAX_LINE_LENGTH,
-  MAX_NAME_LENGTH,
-  type MEMBER_KEYS,
-  TIME,
-} from './incident.ts'
 import {
   type DISPLAY_KEYS,
   type EVENT_KEYS,

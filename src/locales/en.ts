@@ -1,5 +1,7 @@
 /** The English messages. */
 
+import { enLogFindings } from '../features/logs/messages/en/log-findings.ts'
+import { enLogs } from '../features/logs/messages/en/logs.ts'
 import { enAges } from './en/ages.ts'
 import { enChallengeTitles } from './en/challenge-titles.ts'
 import { enClusterStatus } from './en/cluster-status.ts'
@@ -22,8 +24,6 @@ import { enGuide, enHelp } from './en/help.ts'
 import { enLab } from './en/lab.ts'
 import { enLargeCluster } from './en/large-cluster.ts'
 import { enLessons, enLessonTitles } from './en/lessons.ts'
-import { enLogFindings } from './en/log-findings.ts'
-import { enLogs } from './en/logs.ts'
 import { enHeartbeats, enMatrix } from './en/matrix.ts'
 import { enMessageKinds, enShortKinds, enStamps } from './en/message-kinds.ts'
 import { enNarration } from './en/narration.ts'

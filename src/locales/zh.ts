@@ -1,5 +1,7 @@
 /** The Chinese messages. */
 
+import { zhLogFindings } from '../features/logs/messages/zh/log-findings.ts'
+import { zhLogs } from '../features/logs/messages/zh/logs.ts'
 import type { Messages } from './en.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
@@ -25,8 +27,6 @@ import { zhGuide, zhHelp } from './zh/help.ts'
 import { zhLab } from './zh/lab.ts'
 import { zhLargeCluster } from './zh/large-cluster.ts'
 import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
-import { zhLogFindings } from './zh/log-findings.ts'
-import { zhLogs } from './zh/logs.ts'
 import { zhHeartbeats, zhMatrix } from './zh/matrix.ts'
 import { zhMessageKinds, zhShortKinds, zhStamps } from './zh/message-kinds.ts'
 import { zhNarration } from './zh/narration.ts'

@@ -8,7 +8,7 @@ import { waitForFrames } from './frames.ts'
 const FOLDER = inProject('test/interop/captures/serf-outage')
 const OUTAGE = readdirSync(FOLDER).map((name) => ({ name, content: readFileSync(`${FOLDER}/${name}`) }))
 
-const OUTAGES = inProject('test/interop/logs/outages')
+const OUTAGES = inProject('test/features/logs/outages')
 
 const drop = (page: Page, files: readonly { name: string; content: Buffer | string }[]): Promise<boolean> =>
   page.evaluate(
@@ -147,7 +147,7 @@ test('an ambiguous zone is asked about before anything is replayed, and the outa
   await openPage(page)
   const own = await call(page, 'load', { nodes: 5 })
   await call(page, 'twin', { ...own, params: { ...own.params, tFailMs: 3000 } })
-  await drop(page, filesIn('test/cli/commands/log-zones'))
+  await drop(page, filesIn('test/features/logs/cli/log-zones'))
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('The time zone CST at alder.log:1 is ambiguous')
   await expect(page.locator('.outage')).toHaveCount(0)
@@ -156,7 +156,7 @@ test('an ambiguous zone is asked about before anything is replayed, and the outa
   await dialog.getByRole('button', { name: 'Continue' }).click()
   await expect(page.locator('.outage')).toHaveText([/cedar.*09:10:00.*30\ss.*alder and birch/])
 
-  await drop(page, filesIn('test/cli/commands/private-logs'))
+  await drop(page, filesIn('test/features/logs/cli/private-logs'))
   await expect(page.getByText('Skipped agent.hcl, which has no log lines.')).toBeVisible()
   await expect(page.locator('.outage')).toContainText('postgres://admin:***@db.example/prod')
   await expect(page.locator('body')).not.toContainText('made-up')
@@ -203,7 +203,7 @@ test('on a phone the outages show at once, and the summary asks which member a c
   await openPage(page, '/?at=logs')
   await page
     .locator('.logs-form input[type=file]')
-    .setInputFiles(inProject('test/interop/logs/samples/consul-compose-half-cut.log'))
+    .setInputFiles(inProject('test/features/logs/samples/consul-compose-half-cut.log'))
   const summary = page.getByRole('region', { name: 'Import summary' })
   await expect(summary).toContainText('Consul: 3 to 4 members')
   await expect(summary).toContainText('agent_2 may be among the other members')
@@ -363,7 +363,7 @@ test('the lesson replays its logs up to each answer, and leaves none open', asyn
 
 test('other lines are quoted as text, and are neither saved nor linked', async ({ page }) => {
   const input = (name: string): string =>
-    readFileSync(inProject(`test/cli/commands/other-lines/${name}`), 'utf8')
+    readFileSync(inProject(`test/features/logs/cli/other-lines/${name}`), 'utf8')
   await openPage(page)
   await paste(page, input('stall.log'))
   await expect(page.getByRole('dialog').getByText('Reactor stalled for 12300 ms')).toBeVisible()
@@ -385,7 +385,7 @@ test('on a small phone, the way back and the clock are shown whole', async ({ pa
   await openPage(page, '/?at=logs')
   await page
     .locator('.logs-form input[type=file]')
-    .setInputFiles(inProject('test/cli/commands/other-lines/gc.log'))
+    .setInputFiles(inProject('test/features/logs/cli/other-lines/gc.log'))
   await expect(page.getByRole('button', { name: 'Back to my run' })).toBeVisible()
   const parts = page.locator('.replay-header button, .position > :visible')
   const overflows = () => parts.evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth))

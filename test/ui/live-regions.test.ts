@@ -9,7 +9,7 @@ const BARE_STATUS = /<output\b|<(p|span)\b[^>]*role="status"/
 const PASSING = [
   'src/app/lessons/custom/playlist-editor.tsx',
   'src/app/lessons/question-card.tsx',
-  'src/app/playground/logs/logs-dialog.tsx',
+  'src/features/logs/page/logs-dialog.tsx',
   'src/app/playground/transport/transport.tsx',
   'src/ui/controls/copy-button.tsx',
   'src/ui/overlays/dialog.tsx',

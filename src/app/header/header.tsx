@@ -25,7 +25,9 @@ import { RouteLink } from '../route-link.tsx'
 import '../../ui/controls/kbd.css'
 import './header.css'
 
-const ReplayHeader = lazy(async () => (await import('../playground/replay/replay-bars.tsx')).ReplayHeader)
+const ReplayHeader = lazy(
+  async () => (await import('../../features/logs/page/replay/replay-bars.tsx')).ReplayHeader,
+)
 
 /** The header of every page. Only the playground has the controls of the run. */
 export function Header({ run }: SessionProps) {

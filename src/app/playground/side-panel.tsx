@@ -15,8 +15,12 @@ import { TradeOffFigures } from './controls/trade-off-figures.tsx'
 import { PlaylistEditor, RunPanel } from './run-panel.tsx'
 
 const ViewAsPanel = lazy(async () => (await import('./view-as/view-as-panel.tsx')).ViewAsPanel)
-const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)
-const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
+const ReplayPanel = lazy(
+  async () => (await import('../../features/logs/page/replay/replay-panel.tsx')).ReplayPanel,
+)
+const ReplayEvents = lazy(
+  async () => (await import('../../features/logs/page/replay/replay-panel.tsx')).ReplayEvents,
+)
 
 interface Props extends SessionProps {
   /** The panel of the open lesson. */

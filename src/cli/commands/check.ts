@@ -1,6 +1,6 @@
 /** The `check` command: validates a file without running it, and shows how it was read. */
 import { Command } from 'commander'
-import { writtenEvents } from '../../formats/incident.ts'
+import { writtenEvents } from '../../features/logs/incident-file.ts'
 import { ALL_KINDS, type Content } from '../../formats/reader.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { compileErrorOf } from '../compile-script.ts'

@@ -1,4 +1,4 @@
-// What a real cluster's logs say about its members. `src/interop/logs` produces an incident, and the session replays it.
+// What a real cluster's logs say about its members. `src/features/logs` produces an incident, and the session replays it.
 
 export const LOGGED_SYSTEMS = [
   'memberlist',

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { poolName } from '../../../src/interop/logs/parsing/systems.ts'
+import { poolName } from '../../../src/features/logs/parsing/systems.ts'
 import { slowTest } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 

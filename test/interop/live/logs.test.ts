@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
-import { buildIncident } from '../../../src/interop/logs/incident.ts'
-import { readLogs } from '../../../src/interop/logs/read.ts'
+import { diagnose } from '../../../src/features/logs/findings/findings.ts'
+import { buildIncident } from '../../../src/features/logs/incident.ts'
+import { readLogs } from '../../../src/features/logs/read.ts'
 import type { Incident } from '../../../src/sim/trace/incident.ts'
 import { textFile } from '../../support/text-file.ts'
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { QuotedLines } from '../../../src/app/playground/logs/quoted-lines.tsx'
+import { QuotedLines } from '../../../src/features/logs/page/quoted-lines.tsx'
 import { en } from '../../../src/locales/en.ts'
 import { LogLineText } from '../../../src/views/events/event-row.tsx'
 import { markupOf } from '../../support/page-text/render.tsx'

@@ -1,10 +1,10 @@
 /** Lets the user drop a file on the page, or paste its text. */
 import './file-drop.css'
 import { useEffect, useState } from 'react'
+import { isLogText, pastedFile } from '../../../features/logs/page/log-request.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { usePage } from '../../page.ts'
-import { isLogText, pastedFile } from '../logs/log-request.ts'
 
 declare global {
   interface Window {

@@ -1,6 +1,8 @@
 /** Opens a file of any kind where it belongs: a run, a script or logs in the playground, a lesson, or an experiment. */
 import { blocksInCell, TRIALS_PER_BLOCK, withoutMixedSeeds } from '../../../experiments/sweep/block.ts'
 import { editionOf } from '../../../experiments/sweep/table.ts'
+import { showSaved } from '../../../features/logs/page/imported-logs.ts'
+import { isLogFile } from '../../../features/logs/page/log-file.ts'
 import { decodeLossily } from '../../../formats/encoding.ts'
 import {
   ALL_KINDS,
@@ -22,8 +24,6 @@ import { MAX_PAGE_BLOCKS, measurementOf } from '../../experiments/measurement.ts
 import { CUSTOM_LESSON } from '../../lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
 import type { Page } from '../../page.ts'
-import { showSaved } from '../logs/imported-logs.ts'
-import { isLogFile } from '../logs/log-file.ts'
 import { openInEditor } from '../script/open-lab.ts'
 
 /** Lessons and plans live in the address, as if they came from a link. */

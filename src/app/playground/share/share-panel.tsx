@@ -1,5 +1,6 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useMemo, useState } from 'react'
+import { IncidentShare } from '../../../features/logs/page/incident-share.tsx'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { linkKindOf } from '../../../session/share/link.ts'
@@ -20,7 +21,6 @@ import {
 } from '../../lessons/custom/custom-lesson.ts'
 import { type ShareContent, usePage } from '../../page.ts'
 import { pageUrl } from '../../route.ts'
-import { IncidentShare } from '../logs/incident-share.tsx'
 import { UnrunEditsNote } from '../script/script-files.tsx'
 import { download } from './download.ts'
 import { ShareAnimation } from './share-animation.tsx'

@@ -1,0 +1,81 @@
+/** Gives each host of the recorded incidents a wrong clock, and counts how often the number of outages is wrong. */
+import { readFileSync } from 'node:fs'
+import { expect } from 'vitest'
+import { outagesOf } from '../../../../src/features/logs/findings/outages.ts'
+import { buildIncident } from '../../../../src/features/logs/incident.ts'
+import { readLogs } from '../../../../src/features/logs/read.ts'
+import { timeDoubtOf } from '../../../../src/features/logs/time/doubts.ts'
+import { slowTest } from '../../../support/cases.ts'
+import { textFile } from '../../../support/text-file.ts'
+import { type HostLogs, recordedIncidents, timeOf } from './incidents.ts'
+
+const TRIALS = 3
+const MAX_QUESTIONS = 9
+
+function withSkew(logs: HostLogs, nextSeconds: () => number): HostLogs {
+  const shifted = Object.entries(logs).map(([host, lines]) => {
+    const skewMs = 1000 * nextSeconds()
+    const clockOf = (line) => new Date(timeOf(line) + skewMs).toISOString().slice(11, 19)
+    return [host, lines.map((line) => line.replace(/(?<= )\d\d:\d\d:\d\d(?=[. ])/, () => clockOf(line)))]
+  })
+  return Object.fromEntries(shifted)
+}
+
+/** Counts the outages, and accepts every offset that a question suggests. */
+async function countIn(hosts: HostLogs) {
+  const read = await readLogs(
+    Object.entries(hosts).map(([host, lines]) => textFile(`${host}.log`, lines.join('\n'))),
+  )
+  if (!read.ok) return { count: 0, isAsked: false }
+  const offsetsMs = new Map()
+  for (let questions = 0; ; questions++) {
+    const built = buildIncident(read.value, { offsetsMs })
+    const outages = outagesOf(built.incident)
+    const doubt = timeDoubtOf(read.value, { offsetsMs }, { ...built, outages })
+    if (!doubt || questions === MAX_QUESTIONS) return { count: outages.length, isAsked: questions > 0 }
+    if (doubt.kind === 'clock') offsetsMs.set(doubt.behind.host, doubt.gapMs)
+    if (doubt.kind === 'late-start') offsetsMs.set(doubt.ahead.host, -doubt.gapMs)
+    if (doubt.kind === 'unanswered') {
+      const isAhead = doubt.line.file === `${doubt.ahead.name}.log`
+      offsetsMs.set((isAhead ? doubt.ahead : doubt.behind).host, isAhead ? -doubt.gapMs : doubt.gapMs)
+    }
+    if (doubt.kind === 'skew') for (const { host, offsetMs } of doubt.clocks) offsetsMs.set(host, offsetMs)
+  }
+}
+
+slowTest(
+  'docs/logs.md has the measured table of wrong clocks',
+  async () => {
+    let seed = 1
+    function random() {
+      seed = (seed * 48_271) % 2_147_483_647
+      return seed / 2_147_483_647
+    }
+    const rows = []
+    for (const seconds of [0, 2, 10, 45]) {
+      const results = []
+      for (const { logs } of recordedIncidents()) {
+        const truth = await countIn(logs)
+        for (let trial = 0; trial < TRIALS; trial++) {
+          const { count, isAsked } = await countIn(
+            withSkew(logs, () => Math.round((2 * random() - 1) * seconds)),
+          )
+          results.push({ isAsked, isWrong: count !== truth.count })
+        }
+      }
+      const asked = results.filter(({ isAsked }) => isAsked)
+      const wrong = (some) => some.filter(({ isWrong }) => isWrong).length
+      const cells = [
+        `${seconds} s`,
+        results.length,
+        wrong(results) - wrong(asked),
+        asked.length,
+        wrong(asked),
+      ]
+      rows.push(`| ${cells.join(' | ')} |`)
+    }
+    const manual = readFileSync(new URL('../../../../docs/logs.md', import.meta.url), 'utf8')
+    expect(manual.match(/^\| \d+ s \|.*\|/gm)).toEqual(rows)
+  },
+  60_000,
+)
