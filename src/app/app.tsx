@@ -47,7 +47,7 @@ const EditPane = lazy(
   },
 )
 const ScriptFileButtons = lazy(
-  async () => (await import('./playground/script/script-files.tsx')).ScriptFileButtons,
+  async () => (await import('../features/lab/page/script-files.tsx')).ScriptFileButtons,
 )
 const PAGE_COMPONENTS = {
   lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
@@ -102,7 +102,7 @@ export function App({ run }: RunProps) {
   const prepareForEdit = async (): Promise<void> => {
     main.current?.scrollIntoView({ block: 'center' })
     if (!run.store.get().scenario.code) return
-    const { leaveFailingRun } = await loadWithRetry(() => import('./playground/script/failing-run.ts'))
+    const { leaveFailingRun } = await loadWithRetry(() => import('../features/lab/page/failing-run.ts'))
     await leaveFailingRun(page)
   }
   return (

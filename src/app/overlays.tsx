@@ -1,6 +1,7 @@
 /** Everything that lies over the page: dialogs, notices and the toast. */
 
 import { useEffect } from 'react'
+import { useLabRoute } from '../features/lab/page/open-lab.ts'
 import { LogsForm } from '../features/logs/page/logs-dialog.tsx'
 import { TimeQuestionDialog } from '../features/logs/page/time-question.tsx'
 import { useShown } from '../model/use-run.ts'
@@ -18,7 +19,6 @@ import { StorageNotices } from './notices/storage-notices.tsx'
 import { Toasts } from './notices/toast.tsx'
 import { usePage } from './page.ts'
 import { FaultDialog } from './playground/faults/fault-dialog.tsx'
-import { useLabRoute } from './playground/script/open-lab.ts'
 import { SettingsForm } from './playground/settings/settings-form.tsx'
 import { SharePanel } from './playground/share/share-panel.tsx'
 import { asksForLogs } from './route.ts'

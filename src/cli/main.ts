@@ -6,9 +6,9 @@ import { EXIT_INTERRUPTED } from './errors.ts'
 import { runCli } from './program.ts'
 import { serveShard } from './threads.ts'
 
-// The tasks of the pools.
-export { gradeScript } from '../experiments/grading/grade.ts'
 export { runSweepTask } from '../experiments/sweep/task.ts'
+// The tasks of the pools.
+export { gradeScript } from '../features/lab/grading/grade.ts'
 
 async function main(): Promise<void> {
   let interrupt = (): void => process.exit(EXIT_INTERRUPTED)

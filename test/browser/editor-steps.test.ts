@@ -1,5 +1,5 @@
 /** The editor and the run: the marked line, playing an edit, and the undo history. */
-import { submission } from '../experiments/grading/submissions.ts'
+import { submission } from '../features/lab/grading/submissions.ts'
 import { violations } from './axe.ts'
 import { showPractice } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'

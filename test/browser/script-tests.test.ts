@@ -1,4 +1,4 @@
-import { submission } from '../experiments/grading/submissions.ts'
+import { submission } from '../features/lab/grading/submissions.ts'
 import { cli } from '../support/cli.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 

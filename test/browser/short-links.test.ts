@@ -1,5 +1,5 @@
 import { deflateSync } from 'node:zlib'
-import { submission } from '../experiments/grading/submissions.ts'
+import { submission } from '../features/lab/grading/submissions.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const text = submission('stories/zombie') + '// A comment.\n'.repeat(100)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bundleCli } from '../../scripts/cli/run-from-checkout.mjs'
 import { createSimulation, simulate } from '../../src/index.ts'
-import { submission } from '../experiments/grading/submissions.ts'
+import { submission } from '../features/lab/grading/submissions.ts'
 import { slowTest } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 

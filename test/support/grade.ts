@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { vi } from 'vitest'
-import * as grading from '../../src/experiments/grading/grade.ts'
+import * as grading from '../../src/features/lab/grading/grade.ts'
 import { cli } from './cli.ts'
 import { gradeWithoutFigures } from './lab-tests.ts'
 import { IS_FULL } from './sample.ts'

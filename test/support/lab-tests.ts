@@ -1,5 +1,5 @@
-import * as grading from '../../src/experiments/grading/grade.ts'
-import { BASIC_TESTS } from '../../src/experiments/grading/test-names.ts'
+import * as grading from '../../src/features/lab/grading/grade.ts'
+import { BASIC_TESTS } from '../../src/features/lab/grading/test-names.ts'
 
 // Read now, because a test may replace the export with `gradeWithoutFigures`.
 const { gradeScript } = grading

@@ -36,7 +36,7 @@ import { NodeControls, NodeData, NodeDetails, NodeList, PresenterActions } from 
 import { HistoryTools } from './stage/run-tools.tsx'
 import { FocusEntries, leadsWithList, TopicSection } from './topic-section.tsx'
 
-const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
+const ScriptPanel = lazy(async () => (await import('../../features/lab/page/script-panel.tsx')).ScriptPanel)
 // It comes with its text in every language.
 const OriginalPanel = lazy(async () => (await import('./original-panel.tsx')).OriginalPanel, undefined, {
   prefetch: false,

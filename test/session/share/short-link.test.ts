@@ -6,7 +6,7 @@ import {
   customLessonFragment,
   readCustomLessonFragment,
 } from '../../../src/app/lessons/custom/custom-lesson.ts'
-import { holdsScript, loadSubmission } from '../../../src/cli/submission.ts'
+import { holdsScript, loadSubmission } from '../../../src/features/lab/cli/submission.ts'
 import { simulate } from '../../../src/index.ts'
 import { deflate, inflate } from '../../../src/session/share/deflate.ts'
 import {
@@ -19,7 +19,7 @@ import {
 import { shortenLink } from '../../../src/session/share/short-link.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
-import { submission } from '../../experiments/grading/submissions.ts'
+import { submission } from '../../features/lab/grading/submissions.ts'
 import { CASES, slowTest } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { cases } from '../../support/scenarios.ts'

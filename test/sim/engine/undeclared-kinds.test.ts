@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { packBlock, unpackBlock } from '../../../src/sim/engine/workers/shard/packing.ts'
-import { submission } from '../../experiments/grading/submissions.ts'
+import { submission } from '../../features/lab/grading/submissions.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { tokenizer } from 'acorn'
 import { describe, expect, test } from 'vitest'
-import { LAB_TESTS } from '../../../src/experiments/grading/test-names.ts'
+import { LAB_TESTS } from '../../../src/features/lab/grading/test-names.ts'
 import { en } from '../../../src/locales/en.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { compileProtocol } from '../../../src/sim/script/compile-protocol.ts'

@@ -6,7 +6,7 @@ import { isLegacyScript } from '../../../src/sim/script/legacy.ts'
 import { parseScript } from '../../../src/sim/script/parse.ts'
 import { withSettingsAsConstants } from '../../../src/sim/script/settings-as-constants.ts'
 import { TEMPLATES, unchangedTemplate } from '../../../src/sim/script/templates.ts'
-import { submission } from '../../experiments/grading/submissions.ts'
+import { submission } from '../../features/lab/grading/submissions.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const errorOf = (text: string) =>

@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
 import { TEMPLATES } from '../../../src/sim/script/templates.ts'
 import { findWarnings } from '../../../src/sim/script/warnings.ts'
-import { submission } from '../../experiments/grading/submissions.ts'
+import { submission } from '../../features/lab/grading/submissions.ts'
 
 const OWN = customDeclarationOf({ stamp: 'timestamp', settings: [], messages: ['push', 'ack'] })
 const HEAD = "let memberList = {}\nfunction onRound() { send(0, 'push', memberList) }\n"

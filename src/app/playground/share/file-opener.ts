@@ -1,6 +1,8 @@
 /** Opens a file of any kind where it belongs: a run, a script or logs in the playground, a lesson, or an experiment. */
 import { blocksInCell, TRIALS_PER_BLOCK, withoutMixedSeeds } from '../../../experiments/sweep/block.ts'
 import { editionOf } from '../../../experiments/sweep/table.ts'
+import { openInEditor } from '../../../features/lab/page/open-lab.ts'
+import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../../../features/lab/script-file.ts'
 import { showSaved } from '../../../features/logs/page/imported-logs.ts'
 import { isLogFile } from '../../../features/logs/page/log-file.ts'
 import { decodeLossily } from '../../../formats/encoding.ts'
@@ -13,7 +15,6 @@ import {
   TOO_LONG,
 } from '../../../formats/reader.ts'
 import { decodeScript } from '../../../formats/script-encoding.ts'
-import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../../../formats/script-file.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
@@ -24,7 +25,6 @@ import { MAX_PAGE_BLOCKS, measurementOf } from '../../experiments/measurement.ts
 import { CUSTOM_LESSON } from '../../lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
 import type { Page } from '../../page.ts'
-import { openInEditor } from '../script/open-lab.ts'
 
 /** Lessons and plans live in the address, as if they came from a link. */
 const TOO_LONG_FOR_ADDRESS = err('too-long', { maximum: Math.floor((MAXIMUM_CHARACTERS * 3) / 4) })
@@ -105,7 +105,7 @@ async function open(page: Page, content: Content): Promise<Result<unknown>> {
   if (opened.ok && route.get().page !== 'playground') route.navigate({})
   const { failedTest } = content.run
   if (opened.ok && failedTest) {
-    const { openSavedFailure } = await loadWithRetry(() => import('../script/run-tests.ts'))
+    const { openSavedFailure } = await loadWithRetry(() => import('../../../features/lab/page/run-tests.ts'))
     openSavedFailure(page, failedTest)
   }
   return opened

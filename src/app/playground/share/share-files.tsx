@@ -1,6 +1,7 @@
 /** The share dialog's buttons that save the run, its trace or its picture. */
 
 import { useId, useState } from 'react'
+import { failureVisitOf } from '../../../features/lab/page/lab-state.ts'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { comparisonManagerOf } from '../../../model/race/comparison-manager.ts'
@@ -15,7 +16,6 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { usePage } from '../../page.ts'
-import { failureVisitOf } from '../script/lab-state.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'

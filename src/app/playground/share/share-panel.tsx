@@ -1,5 +1,6 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useMemo, useState } from 'react'
+import { UnrunEditsNote } from '../../../features/lab/page/script-files.tsx'
 import { IncidentShare } from '../../../features/logs/page/incident-share.tsx'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
@@ -21,7 +22,6 @@ import {
 } from '../../lessons/custom/custom-lesson.ts'
 import { type ShareContent, usePage } from '../../page.ts'
 import { pageUrl } from '../../route.ts'
-import { UnrunEditsNote } from '../script/script-files.tsx'
 import { download } from './download.ts'
 import { ShareAnimation } from './share-animation.tsx'
 import { ShareFiles, SharePicture, ShareTrace } from './share-files.tsx'
