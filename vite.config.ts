@@ -11,9 +11,7 @@ import { typefaceLicence } from './scripts/vite/typeface-licence.ts'
 import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
-  /src\/(model|views|ui|session|app\/(?!lessons|experiments|thumbnails\/)|features\/(lab|logs)\/page)/.test(
-    id,
-  ) &&
+  /src\/(model|views|ui|session|app\/(?!lessons|thumbnails\/)|features\/(lab|logs)\/page)/.test(id) &&
   // These come with their texts in every language.
   !/views\/code\/|original-panel/.test(id)
 
@@ -31,7 +29,7 @@ const CHUNKS = [
   { name: 'lessons', test: /src\/app\/lessons\/(?!exercises|challenge-)/ },
   // Lessons, challenges and exercises come with their texts in every language, so they load only when one is opened.
   { name: 'course', test: /src\/(app\/)?lessons\// },
-  { name: 'experiments', test: /src\/app\/experiments\// },
+  { name: 'experiments', test: /src\/features\/experiments\/page\// },
 ]
 
 export default defineConfig({

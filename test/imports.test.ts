@@ -17,6 +17,61 @@ type Table = Readonly<Record<string, readonly string[]>>
 
 /** The rows of the features. Each has its logic at its top, its components in `page` and its commands in `cli`. */
 const FEATURE_ROWS: Table = {
+  'features/experiments': [
+    'sim/core',
+    'sim/engine',
+    'sim/protocols',
+    'sim/trace',
+    'migrations',
+    'experiments',
+    'session',
+    'formats',
+    'features/experiments/config',
+  ],
+  'features/experiments/cli': [
+    'sim/core',
+    'sim/engine',
+    'formats',
+    'locales',
+    'cli',
+    'features/experiments',
+    'features/experiments/config',
+    'features/experiments/messages',
+    'commander',
+    'node:',
+    'tinypool',
+  ],
+  'features/experiments/config': [
+    'sim/core',
+    'formats',
+    'locales',
+    'features/experiments',
+    'features/experiments/messages',
+    'jsonc-parser',
+    'yaml',
+  ],
+  'features/experiments/messages': ['sim/core', 'locales'],
+  'features/experiments/page': [
+    'sim/core',
+    'sim/protocols',
+    'migrations',
+    'experiments',
+    'session',
+    'formats',
+    'ui',
+    'ui/chart',
+    'ui/draw',
+    'model',
+    'model/simulated',
+    'views',
+    'locales',
+    'app',
+    'features/experiments',
+    'features/experiments/config',
+    'features/experiments/messages',
+    'd3',
+    'react',
+  ],
   'features/lab': [
     'sim/core',
     'sim/engine',
@@ -104,6 +159,26 @@ const FEATURE_ROWS: Table = {
 
 /** The only files of a feature that code outside it may import. */
 const ENTRIES: Table = {
+  experiments: [
+    'cli/advise.ts',
+    'cli/merge.ts',
+    'cli/sweep.ts',
+    'config/read.ts',
+    'messages/en/findings.ts',
+    'page/comparison-plan.ts',
+    'page/experiments-page.tsx',
+    'page/form-state.ts',
+    'page/links.ts',
+    'page/measurement.ts',
+    'page/result-downloads.tsx',
+    'plan-file.ts',
+    'sweep/block.ts',
+    'sweep/measures.ts',
+    'sweep/plan.ts',
+    'sweep/results.ts',
+    'sweep/table.ts',
+    'sweep/task.ts',
+  ],
   lab: [
     'cli/grade.ts',
     'grading/grade.ts',
@@ -175,8 +250,6 @@ const ALLOWED: Table = {
   ],
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
-  // The page reads configuration files too, so this part may not use Node.
-  'interop/config': ['formats', 'sim/core', 'sim/engine', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
   cli: [
     'features',
     'sim/core',
@@ -188,7 +261,6 @@ const ALLOWED: Table = {
     'experiments',
     'sim/invariants',
     'formats',
-    'interop/config',
 
     'interop',
     'lessons',
@@ -198,7 +270,6 @@ const ALLOWED: Table = {
     'commander',
 
     'tinyglobby',
-    'tinypool',
 
     'sirv',
     '@polka',
@@ -257,7 +328,6 @@ const ALLOWED: Table = {
     'session',
     'experiments',
     'formats',
-    'interop/config',
 
     'sim/invariants',
     'ui/chart',

@@ -56,7 +56,7 @@ const PAGE_COMPONENTS = {
   }),
   // It comes with its text in every language.
   experiments: lazy(
-    async () => (await import('./experiments/experiments-page.tsx')).ExperimentsPage,
+    async () => (await import('../features/experiments/page/experiments-page.tsx')).ExperimentsPage,
     DialogLoading,
     { prefetch: false },
   ),

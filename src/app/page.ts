@@ -1,12 +1,12 @@
 /** The page's state. One object owns all of it, and components get that object with `usePage`. */
 
+import type { FormState } from '../features/experiments/page/form-state.ts'
 import type { LessonJson } from '../formats/lesson.ts'
 import type { PracticeSlider, QuestionPhase } from '../lessons/lesson.ts'
 import type { RunHandle } from '../session/session.ts'
 import type { Store, Watched } from '../session/store.ts'
 import type { InputError } from '../sim/core/result.ts'
 import { type Shell, useShell, type ViewDialog, type ViewRequest } from '../views/shell.ts'
-import type { FormState } from './experiments/form-state.ts'
 import type { Opening } from './opening.ts'
 import type { PageLanguage } from './page-language.ts'
 import type { GuideState } from './playground/guide/guide-state.ts'

@@ -1,5 +1,6 @@
 /** Reads the files that commands are given. The path "-" stands for standard input. */
 import { createReadStream, readFileSync, statSync } from 'node:fs'
+import { readConfig } from '../features/experiments/config/read.ts'
 import { describeError } from '../formats/describe-error.ts'
 import { decodeText } from '../formats/encoding.ts'
 import {
@@ -12,7 +13,6 @@ import {
   startsLikeResults,
   TOO_LONG,
 } from '../formats/reader.ts'
-import { readConfig } from '../interop/config/read.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'

@@ -6,7 +6,7 @@ import { EXIT_INTERRUPTED } from './errors.ts'
 import { runCli } from './program.ts'
 import { serveShard } from './threads.ts'
 
-export { runSweepTask } from '../experiments/sweep/task.ts'
+export { runSweepTask } from '../features/experiments/sweep/task.ts'
 // The tasks of the pools.
 export { gradeScript } from '../features/lab/grading/grade.ts'
 

@@ -2,8 +2,9 @@
  * Validation errors as sentences for the command and the library. Unlike the page, they name fields by their
  * JSON keys.
  */
+
+import { enFindings } from '../features/experiments/messages/en/findings.ts'
 import { enAdvice, enFileErrors, enShortCleanup } from '../locales/en/file-errors.ts'
-import { enFindings } from '../locales/en/findings.ts'
 import { createFormat } from '../locales/format.ts'
 import { isCleanupTooShort } from '../locales/label.ts'
 import { showControls } from '../sim/core/input/control-characters.ts'

@@ -3,8 +3,9 @@
  * detects the kind of the content and validates it. `docs/files.md` states the rules and the limits.
  */
 
-import { MAX_PLAN_SIZE, PLAN_KEYS } from '../experiments/sweep/plan.ts'
-import { measuredEdition, type Results, readResults } from '../experiments/sweep/results.ts'
+import { readWrittenPlan, type WrittenPlan } from '../features/experiments/plan-file.ts'
+import { MAX_PLAN_SIZE, PLAN_KEYS } from '../features/experiments/sweep/plan.ts'
+import { measuredEdition, type Results, readResults } from '../features/experiments/sweep/results.ts'
 import { readWrittenIncident } from '../features/logs/incident-file.ts'
 import { rootBranch } from '../session/branches.ts'
 import { MAX_FILE_LENGTH, type SavedRun } from '../session/share/file.ts'
@@ -17,7 +18,6 @@ import { attempt, check, childOf, type Field, fieldNamed, Rejection, reject, roo
 import { parseJson } from './json.ts'
 import { LESSON_KEYS, readWrittenLesson, type WrittenLesson } from './lesson.ts'
 import { matchName } from './names.ts'
-import { readWrittenPlan, type WrittenPlan } from './plan.ts'
 import { readWrittenRun } from './saved-run.ts'
 import { cleanAction, readWrittenScenario, WRITTEN_SCENARIO_KEYS, warnOfFormerScenario } from './scenario.ts'
 

@@ -3,8 +3,9 @@
  * express the rules that relate two values, such as that a node exists.
  */
 
-import { MEASURES } from '../experiments/sweep/measures.ts'
-import { MAX_CELLS, MAX_SEED, MAX_TRIALS, type PLAN_KEYS } from '../experiments/sweep/plan.ts'
+import { type AXIS_KEYS, AXIS_NAMES } from '../features/experiments/plan-file.ts'
+import { MEASURES } from '../features/experiments/sweep/measures.ts'
+import { MAX_CELLS, MAX_SEED, MAX_TRIALS, type PLAN_KEYS } from '../features/experiments/sweep/plan.ts'
 import {
   type INCIDENT_KEYS,
   type LINE_KEYS,
@@ -57,7 +58,6 @@ import {
   MAX_TEXT_LENGTH,
   type QUESTION_KEYS,
 } from './lesson.ts'
-import { type AXIS_KEYS, AXIS_NAMES } from './plan.ts'
 import {
   type CODE_KEYS,
   type DECLARATION_KEYS,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { measurementOf } from '../../src/app/experiments/measurement.ts'
 import { ProgressBar } from '../../src/app/playground/transport/transport.tsx'
+import { measurementOf } from '../../src/features/experiments/page/measurement.ts'
 import { en } from '../../src/locales/en.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { fakeWindow, openPage } from '../support/page.ts'

@@ -1,7 +1,5 @@
 /** Repeats each stated result as a student would: picks the protocol, and types the stated text into the settings form. */
 import { describe, expect, test } from 'vitest'
-import { describeConditions } from '../../src/app/experiments/axis-labels.ts'
-import { QUESTIONS } from '../../src/app/experiments/questions.ts'
 import {
   draftParameters,
   draftParams,
@@ -9,6 +7,8 @@ import {
   settingsDraftOf,
 } from '../../src/app/playground/settings/settings-draft.ts'
 import { changesFromOpening } from '../../src/app/stated-settings.ts'
+import { describeConditions } from '../../src/features/experiments/page/axis-labels.ts'
+import { QUESTIONS } from '../../src/features/experiments/page/questions.ts'
 import { en } from '../../src/locales/en.ts'
 import { choiceLabel } from '../../src/locales/label.ts'
 import { zh } from '../../src/locales/zh.ts'

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
-import { QUESTIONS } from '../../src/app/experiments/questions.ts'
 import { LAB } from '../../src/app/route.ts'
+import { QUESTIONS } from '../../src/features/experiments/page/questions.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 
 interface Picture {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { inProject } from '../../scripts/project.mjs'
+import { measureIn } from '../../src/features/experiments/messages/measure.ts'
 import { en } from '../../src/locales/en.ts'
-import { measureIn } from '../../src/locales/measure.ts'
 import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 

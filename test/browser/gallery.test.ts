@@ -1,5 +1,5 @@
-import { QUESTIONS } from '../../src/app/experiments/questions.ts'
 import { practiceOf } from '../../src/app/lessons/course/outline.ts'
+import { QUESTIONS } from '../../src/features/experiments/page/questions.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { showPage, showPractice } from './controls.ts'
 import { expect, openPage, test } from './fixture.ts'

@@ -1,9 +1,9 @@
 /** An experiment, the page, Compare and the command give the same figures for the same run. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { prepareTrial } from '../../src/experiments/sweep/block.ts'
-import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../src/experiments/sweep/measure.ts'
-import { runSweepTrial } from '../../src/experiments/sweep/task.ts'
+import { prepareTrial } from '../../src/features/experiments/sweep/block.ts'
+import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../src/features/experiments/sweep/measure.ts'
+import { runSweepTrial } from '../../src/features/experiments/sweep/task.ts'
 import { readRace } from '../../src/model/race/race.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'

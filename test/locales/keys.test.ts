@@ -1,15 +1,15 @@
 /** What the compiler cannot check: the keys of tables that are typed by name, and keys that replace each other. */
 
 import { expect, test } from 'vitest'
+import { experimentsIn } from '../../src/features/experiments/messages/experiments.ts'
+import { findingsIn } from '../../src/features/experiments/messages/findings.ts'
+import { measureIn } from '../../src/features/experiments/messages/measure.ts'
+import { withTimeoutText } from '../../src/features/experiments/messages/timeout.ts'
 import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { CODE_REFERENCE } from '../../src/locales/code-reference.ts'
-import { experimentsIn } from '../../src/locales/experiments.ts'
-import { findingsIn } from '../../src/locales/findings.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
-import { measureIn } from '../../src/locales/measure.ts'
 import { ORIGINAL_TEXTS } from '../../src/locales/original.ts'
-import { withTimeoutText } from '../../src/locales/timeout.ts'
 
 const isTable = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

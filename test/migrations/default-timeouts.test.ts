@@ -1,11 +1,11 @@
 /** What edition 8 stored keeps its timeouts. The JSON file was written by 1.11.0 and must not be regenerated. */
 
 import { expect, test } from 'vitest'
-import { planOfDraft, withAxis } from '../../src/app/experiments/plan-draft.ts'
 import { answersName } from '../../src/app/lessons/course/answered.ts'
 import { customLessonFragment, readCustomLessonFragment } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../src/app/lessons/custom/lesson-address.ts'
-import { sweepTable } from '../../src/experiments/sweep/table.ts'
+import { planOfDraft, withAxis } from '../../src/features/experiments/page/plan-draft.ts'
+import { sweepTable } from '../../src/features/experiments/sweep/table.ts'
 import { comparisonScenario, readComparison } from '../../src/session/comparison/comparison.ts'
 import { readFragment, readLink, writeFragment, writeLink } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'

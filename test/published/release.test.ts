@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
-import { readStoredResults } from '../../src/app/experiments/measurement.ts'
 import {
   customLessonFragment,
   readCustomLesson,
@@ -15,6 +14,7 @@ import {
 } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { completedLessons } from '../../src/app/lessons/progress.ts'
 import { openPreferences } from '../../src/app/preferences.ts'
+import { readStoredResults } from '../../src/features/experiments/page/measurement.ts'
 import { simulate } from '../../src/index.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { readFragment, readLink, writeLink } from '../../src/session/share/link.ts'

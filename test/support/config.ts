@@ -1,4 +1,4 @@
-import { type Config, readConfig } from '../../src/interop/config/read.ts'
+import { type Config, readConfig } from '../../src/features/experiments/config/read.ts'
 
 /** Reads a text as someone does who runs Loki, and says so when the advisor asks whether it is Loki or Tempo. */
 export function readAsLokiIfAsked(text: string, chosenId?: string): Config {

@@ -1,6 +1,6 @@
 /** Runs comparisons as the page does, without workers or an animation loop. */
 import { onTestFinished, vi } from 'vitest'
-import { comparisonPlan } from '../../src/app/experiments/comparison-plan.ts'
+import { comparisonPlan } from '../../src/features/experiments/page/comparison-plan.ts'
 import { comparisonManagerOf } from '../../src/model/race/comparison-manager.ts'
 import { areInSync } from '../../src/model/race/divergence.ts'
 import { questionOf } from '../../src/model/race/question.ts'

@@ -1,6 +1,6 @@
-import { blocksOf } from '../../src/experiments/sweep/block.ts'
-import { readPlan } from '../../src/experiments/sweep/plan.ts'
-import { runSweepBlock } from '../../src/experiments/sweep/task.ts'
+import { blocksOf } from '../../src/features/experiments/sweep/block.ts'
+import { readPlan } from '../../src/features/experiments/sweep/plan.ts'
+import { runSweepBlock } from '../../src/features/experiments/sweep/task.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 
 export function planOf(raw: unknown) {

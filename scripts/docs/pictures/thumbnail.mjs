@@ -27,7 +27,7 @@ const LESSON_FILE = 'src/app/thumbnails/lesson-thumbnails.json'
 const EXPERIMENT_FILE = 'src/app/thumbnails/experiment-thumbnails.json'
 
 // An old Node would fail on a static import of TypeScript before it reached the version check.
-const { QUESTIONS } = await import('../../../src/app/experiments/questions.ts')
+const { QUESTIONS } = await import('../../../src/features/experiments/page/questions.ts')
 export const { LESSONS } = await import('../../../src/lessons/registry.ts')
 
 /**

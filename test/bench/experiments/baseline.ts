@@ -4,7 +4,7 @@
  * delivery within the round.
  */
 
-import type { SweepTrial } from '../../../src/experiments/sweep/measure.ts'
+import type { SweepTrial } from '../../../src/features/experiments/sweep/measure.ts'
 import { createRng } from '../../../src/sim/core/math/rng.ts'
 
 /** Returns the round by which all nodes know the entry that the trial's node has after its tick. */

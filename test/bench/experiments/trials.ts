@@ -1,8 +1,8 @@
 /** Measures trials per second against a special-purpose baseline loop. */
 
-import { prepareTrial } from '../../../src/experiments/sweep/block.ts'
-import { readPlan } from '../../../src/experiments/sweep/plan.ts'
-import { spreading } from '../../../src/experiments/sweep/run-trial.ts'
+import { prepareTrial } from '../../../src/features/experiments/sweep/block.ts'
+import { readPlan } from '../../../src/features/experiments/sweep/plan.ts'
+import { spreading } from '../../../src/features/experiments/sweep/run-trial.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'

@@ -28,7 +28,7 @@ function writeLogs() {
   return ['alder', 'birch'].map((host) => {
     mkdirSync(path(host))
     const file = path(`${host}/node[1].log`)
-    copyFileSync(new URL('./deployments/valkey.log', import.meta.url), file)
+    copyFileSync(new URL('../../features/experiments/cli/deployments/valkey.log', import.meta.url), file)
     return file
   })
 }

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { repairUrl } from '../../../src/app/browser/forwarded-url.ts'
 import { readCustomLessonFragment } from '../../../src/app/lessons/custom/custom-lesson.ts'
 import { readRoute } from '../../../src/app/route.ts'
-import { readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { readPlan } from '../../../src/features/experiments/sweep/plan.ts'
 import { simulate } from '../../../src/index.ts'
 import {
   type LinkKind,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { countNonLivePairs, createUntracedEngine } from '../../../src/experiments/cluster.ts'
-import { readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { readPlan } from '../../../src/features/experiments/sweep/plan.ts'
 import { lesson } from '../../../src/lessons/push-sum/lesson.ts'
 import { createSimulation } from '../../../src/library/simulation.ts'
 import { startingValue } from '../../../src/sim/core/members/node-table.ts'

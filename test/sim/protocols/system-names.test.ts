@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defaultSettings, presetParams, SYSTEMS } from '../../../src/experiments/advisor/systems.ts'
+import { defaultSettings, presetParams, SYSTEMS } from '../../../src/features/experiments/advisor/systems.ts'
 import type { Params } from '../../../src/sim/core/parameters/parameter.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { presetsOf } from '../../../src/sim/core/scenario-variation.ts'

@@ -1,6 +1,13 @@
 /** Opens a file of any kind where it belongs: a run, a script or logs in the playground, a lesson, or an experiment. */
-import { blocksInCell, TRIALS_PER_BLOCK, withoutMixedSeeds } from '../../../experiments/sweep/block.ts'
-import { editionOf } from '../../../experiments/sweep/table.ts'
+
+import { planRoute } from '../../../features/experiments/page/links.ts'
+import { MAX_PAGE_BLOCKS, measurementOf } from '../../../features/experiments/page/measurement.ts'
+import {
+  blocksInCell,
+  TRIALS_PER_BLOCK,
+  withoutMixedSeeds,
+} from '../../../features/experiments/sweep/block.ts'
+import { editionOf } from '../../../features/experiments/sweep/table.ts'
 import { openInEditor } from '../../../features/lab/page/open-lab.ts'
 import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../../../features/lab/script-file.ts'
 import { showSaved } from '../../../features/logs/page/imported-logs.ts'
@@ -20,8 +27,6 @@ import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
 import { MAX_SCRIPT_LENGTH } from '../../../sim/core/user-code/custom-protocol.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
-import { planRoute } from '../../experiments/links.ts'
-import { MAX_PAGE_BLOCKS, measurementOf } from '../../experiments/measurement.ts'
 import { CUSTOM_LESSON } from '../../lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
 import type { Page } from '../../page.ts'

@@ -1,5 +1,7 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useMemo, useState } from 'react'
+import { measurementOf } from '../../../features/experiments/page/measurement.ts'
+import { ResultDownloads } from '../../../features/experiments/page/result-downloads.tsx'
 import { UnrunEditsNote } from '../../../features/lab/page/script-files.tsx'
 import { IncidentShare } from '../../../features/logs/page/incident-share.tsx'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
@@ -12,8 +14,6 @@ import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { runLink } from '../../api/api.ts'
 import { embedHeightFor } from '../../embed/height.ts'
-import { measurementOf } from '../../experiments/measurement.ts'
-import { ResultDownloads } from '../../experiments/result-downloads.tsx'
 import {
   CUSTOM_LESSON,
   customLessonLink,

@@ -1,9 +1,12 @@
 /** The original system's entry in the protocol menu. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { clusterTimeoutPlan, tryFragment } from '../../../../src/app/experiments/timeout/cluster-timeout.ts'
 import { withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { OriginalPanel } from '../../../../src/app/playground/original-panel.tsx'
+import {
+  clusterTimeoutPlan,
+  tryFragment,
+} from '../../../../src/features/experiments/page/timeout/cluster-timeout.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { zh } from '../../../../src/locales/zh.ts'
 import { describePairing } from '../../../../src/model/race/pairing.ts'

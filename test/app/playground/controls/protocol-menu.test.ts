@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { applicableMeasures } from '../../../../src/app/experiments/plan-draft.ts'
 import { runUntilDetected } from '../../../../src/experiments/detection-trial.ts'
 import { watchCluster } from '../../../../src/experiments/watched-cluster.ts'
+import { applicableMeasures } from '../../../../src/features/experiments/page/plan-draft.ts'
 import { suggestionsFor } from '../../../../src/model/race/suggestions.ts'
 import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'

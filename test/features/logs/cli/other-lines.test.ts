@@ -1,7 +1,7 @@
 /** `logs` quotes what it does not understand, and claims no more than it knows. The results are model-labelled. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readConfig } from '../../../../src/interop/config/read.ts'
+import { readConfig } from '../../../../src/features/experiments/config/read.ts'
 import { slowTest } from '../../../support/cases.ts'
 import { cli } from '../../../support/cli.ts'
 

@@ -1,9 +1,9 @@
 /** Kinds of logs and configurations that occur in public bug reports. The files are made up. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { readConfig } from '../../../../src/features/experiments/config/read.ts'
 import { parseEntry } from '../../../../src/features/logs/parsing/parse.ts'
 import { readLogs } from '../../../../src/features/logs/read.ts'
-import { readConfig } from '../../../../src/interop/config/read.ts'
 import { slowTest } from '../../../support/cases.ts'
 import { cli } from '../../../support/cli.ts'
 import { textFile } from '../../../support/text-file.ts'

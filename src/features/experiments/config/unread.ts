@@ -1,0 +1,117 @@
+/** Finds the parts of a configuration that may change the result, but could not be read or simulated. */
+import type { System } from '../advisor/systems.ts'
+import { PASSES_MEMBERLIST } from './charts.ts'
+import { PLACEHOLDER } from './clean.ts'
+import type { Entry } from './entries.ts'
+import type { Written } from './precedence.ts'
+import type { ConfigError, Problems } from './problems.ts'
+import { findByName, isAkkaOrPekko, isEntryOf } from './syntaxes.ts'
+import { wrapperOf } from './wrappers.ts'
+
+/** These words are rare enough to mean the setting in any spelling, as in `consul_suspicion_mult`. */
+const DISTINCTIVE = /mult|retransmit|gossip_nodes|convict|node-timeout|pause|deviation/
+
+function mentionOf(key: string, isAnySpelling: boolean): RegExp {
+  // On its own, `threshold` is an everyday word.
+  if (!/[_-]/.test(key) && key === key.toLowerCase()) return new RegExp(`(?<![\\w-])${key}["']?\\s*[=:]`)
+  const exact = new RegExp(`(?<![\\w-])${key}(?![\\w-])`)
+  if (!isAnySpelling && !DISTINCTIVE.test(key)) return exact
+  const words = key.replace(/^cluster-/, '').split(/[_-]|(?<=[a-z])(?=[A-Z])/)
+  return new RegExp(`${exact.source}|${words.join('[._-]?')}["']?[\\s=:(,]+["']?[\\w$]`, 'i')
+}
+
+/** HOCON's `${path}`, which may copy a block to the failure detector. */
+const SUBSTITUTED = /\$\{\??([\w.-]+)\}/g
+
+interface Mentions {
+  readonly lines: readonly string[]
+  readonly entries: readonly Entry[]
+  /** Whether nothing identified the system, so that the text may be in any language. */
+  readonly isUnknown: boolean
+}
+
+/** Reports the settings that would keep their defaults although the text names them. */
+export function reportUnread(
+  systems: readonly System[],
+  written: readonly Written[],
+  { lines, entries, isUnknown }: Mentions,
+  { errors, warnings }: Problems,
+): void {
+  const seen = new Set(written.map(({ setting }) => setting.key))
+  const inherited = new Set(Array.from(lines.join('\n').matchAll(SUBSTITUTED), ([, path]) => path))
+  const isInherited = ({ path }: Entry): boolean =>
+    path.split('.').some((_, index, keys) => inherited.has(keys.slice(0, index).join('.')))
+  for (const system of systems)
+    for (const setting of system.settings) {
+      if (seen.has(setting.key)) continue
+      seen.add(setting.key)
+      const mention = mentionOf(setting.key, isUnknown)
+      const named = lines.flatMap((text, index) => (mention.test(text) ? index + 1 : []))
+      // In HOCON, the key means something else in another block, such as that of the remote watch's detector.
+      const inBlocks = isAkkaOrPekko(system)
+        ? entries.filter(({ path }) => path.endsWith(`.${setting.key}`)).filter((one) => !isInherited(one))
+        : []
+      const explained = new Set(inBlocks.map(({ line }) => line))
+      const unread = named.find((line) => !explained.has(line))
+      if (unread) errors.push({ code: 'unread', line: unread, system, setting })
+      else if (named[0]) warnings.push({ code: 'ignored', line: named[0], system, setting })
+    }
+}
+
+const BLOCK = /(^|\.)(gossip_[lw]an|memberlist(Config)?|extraMemberlistConfig|cluster\.failure-detector)$/
+const VARIABLE = new RegExp(`^(${PLACEHOLDER}|\\$|(var|local)\\.)`)
+
+/** Finds a whole block of settings that comes from a variable, as in `failure-detector = ${shared}`. */
+export function findVariableBlock(entries: readonly Entry[], original: string): readonly ConfigError[] {
+  if (PASSES_MEMBERLIST.test(original)) return []
+  const block = entries.find(({ path, text }) => BLOCK.test(path) && VARIABLE.test(text))
+  return block ? [{ code: 'variable-block', line: block.line }] : []
+}
+
+/** As in redis.conf and HOCON. */
+const INCLUDE = /^[ \t]*include[ \t]+[^\s=:]/
+
+/** An included file is harmless only if every setting is given after it. */
+export function findInclude(
+  systems: readonly System[],
+  written: readonly Written[],
+  lines: readonly string[],
+): readonly ConfigError[] {
+  const line = lines.findLastIndex((one) => INCLUDE.test(one)) + 1
+  const later = written.filter(({ entries }) =>
+    entries.some((one) => one.line > line || one.spelling?.name.startsWith('-')),
+  )
+  const isAffected = systems
+    .filter((system) => system.id === 'redis' || isAkkaOrPekko(system))
+    .some(({ settings }) => settings.some((setting) => later.every((one) => one.setting !== setting)))
+  return line > 0 && isAffected ? [{ code: 'include', line }] : []
+}
+
+/** Valkey's own operator writes its timeout after the user's settings. */
+const VALKEY_OPERATOR = /^apiVersion: ["']?valkey\.io\//
+
+export function findOperator(lines: readonly string[]): readonly ConfigError[] {
+  const line = lines.findIndex((one) => VALKEY_OPERATOR.test(one)) + 1
+  return line > 0 ? [{ code: 'operator', line }] : []
+}
+
+const DETECTOR_CLASS = { key: 'implementation-class' }
+const PHI_DETECTOR = /\b(akka|pekko)\.remote\.PhiAccrualFailureDetector\b/i
+
+/** Akka and Pekko can replace φ accrual with another class, which the simulator does not model. */
+export function findOtherDetector(
+  systems: readonly System[],
+  entries: readonly Entry[],
+  code: string,
+  wrapper: string,
+): readonly ConfigError[] {
+  return systems.filter(isAkkaOrPekko).flatMap((system) => {
+    const inFile = entries.filter((one) => isEntryOf(system, DETECTOR_CLASS, one))
+    const flags = findByName(system, DETECTOR_CLASS, code).filter(({ line }) =>
+      inFile.every((one) => one.line !== line),
+    )
+    const lastIn = (block: string) => [...inFile, ...flags].findLast((one) => wrapperOf(one) === block)
+    const chosen = lastIn(wrapper) ?? lastIn('')
+    return chosen && !PHI_DETECTOR.test(chosen.text) ? [{ code: 'detector' as const, line: chosen.line }] : []
+  })
+}

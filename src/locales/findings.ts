@@ -1,8 +1,0 @@
-/** What an experiment's answer says, by language. It loads with the Experiments page. */
-import { enFindings } from './en/findings.ts'
-import type { Messages } from './index.ts'
-import { zhFindings } from './zh/findings.ts'
-
-export function findingsIn({ language, format }: Messages): ReturnType<typeof enFindings> {
-  return { en: enFindings, zh: zhFindings }[language](format)
-}
