@@ -119,6 +119,8 @@ const FEATURE_ROWS: Table = {
     'package.json',
     'react',
   ],
+  'features/live': ['sim/core', 'sim/engine', 'sim/protocols', '@msgpack', 'node:'],
+  'features/live/cli': ['sim/core', 'cli', 'features/live', 'commander'],
   'features/logs': [
     'sim/core',
     'sim/engine',
@@ -198,6 +200,7 @@ const ENTRIES: Table = {
     'page/use-script-tests.ts',
     'script-file.ts',
   ],
+  live: ['cli/decode.ts', 'cli/join.ts'],
   logs: [
     'cli/logs.ts',
     'incident-file.ts',
@@ -248,8 +251,6 @@ const ALLOWED: Table = {
     '@exodus',
     'acorn',
   ],
-  // Nodes that join real clusters also run in the terminal.
-  interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
   cli: [
     'features',
     'sim/core',
@@ -262,7 +263,6 @@ const ALLOWED: Table = {
     'sim/invariants',
     'formats',
 
-    'interop',
     'lessons',
     'lessons/exercises',
     'locales',

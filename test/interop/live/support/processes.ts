@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { vi } from 'vitest'
-import type { AgentEvent } from '../../../../src/interop/events.ts'
+import type { AgentEvent } from '../../../../src/features/live/events.ts'
 
 /** A line of a process's output, with the time it was read. */
 export interface Line {

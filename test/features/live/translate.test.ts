@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Alive, Part } from '../../src/interop/codec/part.ts'
-import type { Member } from '../../src/interop/codec/stream.ts'
+import type { Alive, Part } from '../../../src/features/live/codec/part.ts'
+import type { Member } from '../../../src/features/live/codec/stream.ts'
 import {
   createGuests,
   createMemberDirectory,
@@ -8,7 +8,7 @@ import {
   MAX_REAL_MEMBERS,
   NO_MEMBER,
   SELF,
-} from '../../src/interop/member-directory.ts'
+} from '../../../src/features/live/member-directory.ts'
 import {
   destinationOf,
   toWireMembers,
@@ -16,8 +16,8 @@ import {
   translateList,
   translateParts,
   wantsChecksum,
-} from '../../src/interop/translate.ts'
-import type { Outgoing } from '../../src/sim/core/protocol.ts'
+} from '../../../src/features/live/translate.ts'
+import type { Outgoing } from '../../../src/sim/core/protocol.ts'
 import {
   ACK,
   ANYWHERE,
@@ -27,8 +27,8 @@ import {
   PING_REQ,
   PUSH_PULL,
   type SwimBody,
-} from '../../src/sim/protocols/swim/messages.ts'
-import { accusationUpdate, aliveUpdate } from '../../src/sim/protocols/swim/update.ts'
+} from '../../../src/sim/protocols/swim/messages.ts'
+import { accusationUpdate, aliveUpdate } from '../../../src/sim/protocols/swim/update.ts'
 
 const at = (port: number) => ({ host: '127.0.0.1', port })
 const profile = { meta: Uint8Array.of(0xff, 0x80), versions: Uint8Array.of(1, 5, 2, 2, 5, 5) }

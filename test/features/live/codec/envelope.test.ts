@@ -8,8 +8,8 @@ import {
   parseKey,
   sealDatagram,
   sealStream,
-} from '../../../src/interop/codec/envelope.ts'
-import { writePart } from '../../../src/interop/codec/part.ts'
+} from '../../../../src/features/live/codec/envelope.ts'
+import { writePart } from '../../../../src/features/live/codec/part.ts'
 
 const keyOf = (length, fill = 7) => new Uint8Array(length).fill(fill)
 const ack = { kind: 'ack', seq: 5 } as const

@@ -1,8 +1,8 @@
 import { decode, encode } from '@msgpack/msgpack'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compress } from '../../../src/interop/codec/lzw.ts'
-import { writePart } from '../../../src/interop/codec/part.ts'
+import { compress } from '../../../../src/features/live/codec/lzw.ts'
+import { writePart } from '../../../../src/features/live/codec/part.ts'
 import {
   createStreamBuffer,
   type Member,
@@ -10,10 +10,10 @@ import {
   STATES,
   type StreamMessage,
   writePushPull,
-} from '../../../src/interop/codec/stream.ts'
-import { createSerfMember } from '../../../src/interop/serf.ts'
-import { createRng } from '../../../src/sim/core/math/rng.ts'
-import { CASES, share, TIMEOUT_MS } from '../../support/cases.ts'
+} from '../../../../src/features/live/codec/stream.ts'
+import { createSerfMember } from '../../../../src/features/live/serf.ts'
+import { createRng } from '../../../../src/sim/core/math/rng.ts'
+import { CASES, share, TIMEOUT_MS } from '../../../support/cases.ts'
 import { STREAMS } from '../support/capture.ts'
 import { addresses, profiles } from '../support/parts.ts'
 

@@ -1,6 +1,6 @@
 import { encode } from '@msgpack/msgpack'
-import { compress } from '../../../src/interop/codec/lzw.ts'
-import type { Rng } from '../../../src/sim/core/math/rng.ts'
+import { compress } from '../../../../src/features/live/codec/lzw.ts'
+import type { Rng } from '../../../../src/sim/core/math/rng.ts'
 
 export const packed = (text: Uint8Array) =>
   Buffer.concat([Uint8Array.of(9), encode({ Algo: 0, Buf: compress(text) })])

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
-import type { Packet } from '../../../src/interop/capture/packet.ts'
-import { readCapture } from '../../../src/interop/capture/pcap.ts'
+import type { Packet } from '../../../../src/features/live/capture/packet.ts'
+import { readCapture } from '../../../../src/features/live/capture/pcap.ts'
 
-const file = new URL('../captures/serf-five-agents.pcap', import.meta.url)
+const file = new URL('../../../interop/captures/serf-five-agents.pcap', import.meta.url)
 
 /** Nineteen seconds of five real Serf agents and one more member, on loopback. */
 export const CAPTURE = Uint8Array.from(readFileSync(file))

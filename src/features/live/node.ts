@@ -2,13 +2,13 @@
  * Runs a SWIM node in a real cluster. It connects the simulator's host, driven in real time, to the sockets,
  * the message translation and the member directory. No protocol logic lives here.
  */
-import { LIVE } from '../sim/core/members/belief.ts'
-import type { Message } from '../sim/core/protocol.ts'
-import type { Scenario } from '../sim/core/scenario.ts'
-import { NEVER } from '../sim/core/time/clock.ts'
-import { createHost, type Host } from '../sim/engine/node/host.ts'
-import { ANYWHERE, PUSH_PULL, PUSH_PULL_REPLY, type SwimBody } from '../sim/protocols/swim/messages.ts'
-import { swim } from '../sim/protocols/swim.ts'
+import { LIVE } from '../../sim/core/members/belief.ts'
+import type { Message } from '../../sim/core/protocol.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { NEVER } from '../../sim/core/time/clock.ts'
+import { createHost, type Host } from '../../sim/engine/node/host.ts'
+import { ANYWHERE, PUSH_PULL, PUSH_PULL_REPLY, type SwimBody } from '../../sim/protocols/swim/messages.ts'
+import { swim } from '../../sim/protocols/swim.ts'
 import type { Address } from './address.ts'
 import { after, createClock, type RealClock } from './clock.ts'
 import { readDatagram, writeDatagrams } from './codec/datagram.ts'

@@ -1,7 +1,7 @@
 /** The options of `join` and `decode` for a cluster's label and encryption keys. */
 import { Option } from 'commander'
-import { MAX_LABEL_BYTES, parseKey } from '../interop/codec/envelope.ts'
-import { CliError } from './errors.ts'
+import { CliError } from '../../../cli/errors.ts'
+import { MAX_LABEL_BYTES, parseKey } from '../codec/envelope.ts'
 
 export interface EnvelopeOptions {
   readonly label?: string

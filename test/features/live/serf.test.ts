@@ -1,6 +1,6 @@
 import { decode, encode } from '@msgpack/msgpack'
 import { expect, test } from 'vitest'
-import { createSerfMember } from '../../src/interop/serf.ts'
+import { createSerfMember } from '../../../src/features/live/serf.ts'
 
 const message = (type, fields) => Uint8Array.of(type, ...encode(fields))
 const read = ({ bytes }) => [bytes[0], decode(bytes.subarray(1))]

@@ -1,5 +1,5 @@
 /** The events that a node in a real cluster reports, derived from changes to its member list. */
-import { BELIEFS, type Belief, type Members } from '../sim/core/members/belief.ts'
+import { BELIEFS, type Belief, type Members } from '../../sim/core/members/belief.ts'
 import { formatHostPort } from './address.ts'
 import { MAX_REAL_MEMBERS, type MemberDirectory, SELF } from './member-directory.ts'
 

@@ -1,7 +1,15 @@
 /** Translates between memberlist's wire messages and the simulator's SWIM messages. */
-import type { Outgoing, Transport } from '../sim/core/protocol.ts'
-import { ACK, ANYWHERE, GOSSIP, NACK, PING, PING_REQ, type SwimBody } from '../sim/protocols/swim/messages.ts'
-import { accusationUpdate, aliveUpdate, type Update } from '../sim/protocols/swim/update.ts'
+import type { Outgoing, Transport } from '../../sim/core/protocol.ts'
+import {
+  ACK,
+  ANYWHERE,
+  GOSSIP,
+  NACK,
+  PING,
+  PING_REQ,
+  type SwimBody,
+} from '../../sim/protocols/swim/messages.ts'
+import { accusationUpdate, aliveUpdate, type Update } from '../../sim/protocols/swim/update.ts'
 import type { Address } from './address.ts'
 import { MAX_UINT32, type Part, type Profile, type Source } from './codec/part.ts'
 import type { Member } from './codec/stream.ts'

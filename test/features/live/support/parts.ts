@@ -1,5 +1,5 @@
 import * as fc from 'fast-check'
-import type { Part, Profile } from '../../../src/interop/codec/part.ts'
+import type { Part, Profile } from '../../../../src/features/live/codec/part.ts'
 
 const whole = fc.nat({ max: 0xffff_ffff })
 const name = fc.string({ minLength: 1, maxLength: 60, unit: 'grapheme' }).filter((text) => text.trim() !== '')

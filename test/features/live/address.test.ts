@@ -6,8 +6,8 @@ import {
   ipFromBytes,
   ipToBytes,
   parseHostPort,
-} from '../../src/interop/address.ts'
-import { CASES } from '../support/cases.ts'
+} from '../../../src/features/live/address.ts'
+import { CASES } from '../../support/cases.ts'
 import { addresses } from './support/parts.ts'
 
 describe('an address', () => {

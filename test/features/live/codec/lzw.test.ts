@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compress, decompress } from '../../../src/interop/codec/lzw.ts'
-import { share, slowTest } from '../../support/cases.ts'
+import { compress, decompress } from '../../../../src/features/live/codec/lzw.ts'
+import { share, slowTest } from '../../../support/cases.ts'
 
 const folder = new URL('lzw/', import.meta.url)
 const bytesOf = (name: string) => Uint8Array.from(readFileSync(new URL(name, folder)))

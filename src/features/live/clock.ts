@@ -1,5 +1,5 @@
 /** Maps real time to scenario ticks. No other code that runs a node reads a clock or sets a timer. */
-import type { TimeBase } from '../sim/core/time/clock.ts'
+import type { TimeBase } from '../../sim/core/time/clock.ts'
 
 export interface RealClock {
   /** Returns the current tick. */

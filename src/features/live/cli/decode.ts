@@ -1,13 +1,13 @@
 /** The `decode` command: prints the memberlist messages in a packet capture. */
 import { Command } from 'commander'
-import { formatCapture } from '../../interop/capture/format-capture.ts'
-import { readCapture } from '../../interop/capture/pcap.ts'
-import { formatCaptureError } from '../../interop/format.ts'
-import type { Context } from '../context.ts'
-import { type EnvelopeOptions, encryptOption, labelOption } from '../envelope-options.ts'
-import { CliError, EXIT_FAILURE } from '../errors.ts'
-import { readInput } from '../input.ts'
-import { examples } from '../output.ts'
+import type { Context } from '../../../cli/context.ts'
+import { CliError, EXIT_FAILURE } from '../../../cli/errors.ts'
+import { readInput } from '../../../cli/input.ts'
+import { examples } from '../../../cli/output.ts'
+import { formatCapture } from '../capture/format-capture.ts'
+import { readCapture } from '../capture/pcap.ts'
+import { formatCaptureError } from '../format.ts'
+import { type EnvelopeOptions, encryptOption, labelOption } from './envelope-options.ts'
 
 export function decodeCommand(context: Context): Command {
   return new Command('decode')

@@ -1,5 +1,5 @@
 /** Formats the events and errors of real clusters for the terminal. */
-import type { Belief } from '../sim/core/members/belief.ts'
+import type { Belief } from '../../sim/core/members/belief.ts'
 import type { CaptureError } from './capture/pcap.ts'
 import type { DecodeError } from './codec/result.ts'
 import type { AgentEvent } from './events.ts'

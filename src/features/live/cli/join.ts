@@ -1,16 +1,16 @@
 /** The `join` command: joins a real cluster and prints each change of its member list. */
 import { Command } from 'commander'
-import { type Address, parseHostPort } from '../../interop/address.ts'
-import { createStopwatch } from '../../interop/clock.ts'
-import type { AgentEvent } from '../../interop/events.ts'
-import { formatAgentEvent, formatConnectionError } from '../../interop/format.ts'
-import { type JoinOptions, join, PROFILES } from '../../interop/join.ts'
-import { choice } from '../../sim/core/parameters/parameter.ts'
-import type { Context } from '../context.ts'
-import { type EnvelopeOptions, encryptOption, labelOption } from '../envelope-options.ts'
-import { CliError, EXIT_FAILURE, EXIT_INTERRUPTED } from '../errors.ts'
-import { optionFor } from '../options.ts'
-import { examples } from '../output.ts'
+import type { Context } from '../../../cli/context.ts'
+import { CliError, EXIT_FAILURE, EXIT_INTERRUPTED } from '../../../cli/errors.ts'
+import { optionFor } from '../../../cli/options.ts'
+import { examples } from '../../../cli/output.ts'
+import { choice } from '../../../sim/core/parameters/parameter.ts'
+import { type Address, parseHostPort } from '../address.ts'
+import { createStopwatch } from '../clock.ts'
+import type { AgentEvent } from '../events.ts'
+import { formatAgentEvent, formatConnectionError } from '../format.ts'
+import { type JoinOptions, join, PROFILES } from '../join.ts'
+import { type EnvelopeOptions, encryptOption, labelOption } from './envelope-options.ts'
 
 /** npm forwards the terminal's signal, so one Ctrl-C can arrive twice within this time. */
 const SAME_KEYPRESS_MS = 200
