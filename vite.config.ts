@@ -11,7 +11,7 @@ import { typefaceLicence } from './scripts/vite/typeface-licence.ts'
 import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
-  /src\/(model|views|ui|session|app\/(?!lessons|thumbnails\/)|features\/(lab|logs)\/page)/.test(id) &&
+  /src\/(model|views|ui|session|app\/(?!thumbnails\/)|features\/(lab|logs)\/page)/.test(id) &&
   // These come with their texts in every language.
   !/views\/code\/|original-panel/.test(id)
 
@@ -26,9 +26,9 @@ const CHUNKS = [
   // A link to View as or to a large cluster draws nothing without these, so it must not wait for the next chunk.
   { name: 'adapters', test: /src\/(model\/other-adapters\.ts|app\/playground\/view-as\/)/ },
   { name: 'playground', test: isPlayground },
-  { name: 'lessons', test: /src\/app\/lessons\/(?!exercises|challenge-)/ },
+  { name: 'lessons', test: /src\/features\/course\/page\/(?!exercises|challenge-)/ },
   // Lessons, challenges and exercises come with their texts in every language, so they load only when one is opened.
-  { name: 'course', test: /src\/(app\/)?lessons\// },
+  { name: 'course', test: /src\/features\/course\/(?!messages)/ },
   { name: 'experiments', test: /src\/features\/experiments\/page\// },
 ]
 

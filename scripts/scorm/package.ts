@@ -1,6 +1,6 @@
 /** Builds the lessons as a SCORM 1.2 package: a manifest, and the page that each entry opens. */
 import { strToU8, type Zippable, zipSync } from 'fflate'
-import { LESSONS } from '../../src/lessons/registry.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import type { Language } from '../../src/locales/language.ts'
 

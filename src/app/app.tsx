@@ -35,7 +35,7 @@ const ReplayFoot = lazy(async () => (await import('../features/logs/page/replay/
 const ReplayTransport = lazy(
   async () => (await import('../features/logs/page/replay/replay-bars.tsx')).ReplayTransport,
 )
-const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
+const LessonPanel = lazy(async () => (await import('../features/course/page/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
 /** CodeMirror is half as large as the first screen, and most visitors never edit. */
@@ -50,10 +50,17 @@ const ScriptFileButtons = lazy(
   async () => (await import('../features/lab/page/script-files.tsx')).ScriptFileButtons,
 )
 const PAGE_COMPONENTS = {
-  lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
-  worksheet: lazy(async () => (await import('./lessons/exercises/worksheet.tsx')).Worksheet, DialogLoading, {
-    prefetch: false,
-  }),
+  lessons: lazy(
+    async () => (await import('../features/course/page/lessons-page.tsx')).LessonsPage,
+    DialogLoading,
+  ),
+  worksheet: lazy(
+    async () => (await import('../features/course/page/exercises/worksheet.tsx')).Worksheet,
+    DialogLoading,
+    {
+      prefetch: false,
+    },
+  ),
   // It comes with its text in every language.
   experiments: lazy(
     async () => (await import('../features/experiments/page/experiments-page.tsx')).ExperimentsPage,

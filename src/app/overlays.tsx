@@ -1,6 +1,7 @@
 /** Everything that lies over the page: dialogs, notices and the toast. */
 
 import { useEffect } from 'react'
+import { CUSTOM_LESSON } from '../features/course/page/custom/custom-lesson.ts'
 import { useLabRoute } from '../features/lab/page/open-lab.ts'
 import { LogsForm } from '../features/logs/page/logs-dialog.tsx'
 import { TimeQuestionDialog } from '../features/logs/page/time-question.tsx'
@@ -11,7 +12,6 @@ import { useMessages } from '../ui/messages.ts'
 import { Dialog } from '../ui/overlays/dialog.tsx'
 import { HelpText } from './keyboard/help-text.tsx'
 import { installPromptKey } from './keyboard/prompt-key.ts'
-import { CUSTOM_LESSON } from './lessons/custom/custom-lesson.ts'
 import { BlockedDownload } from './notices/blocked-download.tsx'
 import { DownloadNotice } from './notices/download-notice.tsx'
 import { Notices } from './notices/notices.tsx'

@@ -1,8 +1,8 @@
 /** The page's state. One object owns all of it, and components get that object with `usePage`. */
 
+import type { PracticeSlider, QuestionPhase } from '../features/course/lesson.ts'
+import type { LessonJson } from '../features/course/lesson-file.ts'
 import type { FormState } from '../features/experiments/page/form-state.ts'
-import type { LessonJson } from '../formats/lesson.ts'
-import type { PracticeSlider, QuestionPhase } from '../lessons/lesson.ts'
 import type { RunHandle } from '../session/session.ts'
 import type { Store, Watched } from '../session/store.ts'
 import type { InputError } from '../sim/core/result.ts'

@@ -1,8 +1,8 @@
 /** The mode of the shell. Features say what they are doing, and `modes.css` decides what that does to the layout. */
 
 import { useLayoutEffect } from 'react'
-import { EXERCISE_PREFIX } from '../lessons/exercises/list.ts'
-import type { QuestionPhase } from '../lessons/lesson.ts'
+import { EXERCISE_PREFIX } from '../features/course/exercises/list.ts'
+import type { QuestionPhase } from '../features/course/lesson.ts'
 import { isEmbedded } from '../session/page-parts.ts'
 import type { Run } from '../session/session.ts'
 import { type LayoutStep, usePage } from './page.ts'

@@ -3,6 +3,7 @@
  * detects the kind of the content and validates it. `docs/files.md` states the rules and the limits.
  */
 
+import { LESSON_KEYS, readWrittenLesson, type WrittenLesson } from '../features/course/lesson-file.ts'
 import { readWrittenPlan, type WrittenPlan } from '../features/experiments/plan-file.ts'
 import { MAX_PLAN_SIZE, PLAN_KEYS } from '../features/experiments/sweep/plan.ts'
 import { measuredEdition, type Results, readResults } from '../features/experiments/sweep/results.ts'
@@ -16,7 +17,6 @@ import { EARLIER_EDITIONS, readQuietly, readRules } from './editions.ts'
 import { decodeLossily, decodeText } from './encoding.ts'
 import { attempt, check, childOf, type Field, fieldNamed, Rejection, reject, rootField } from './field.ts'
 import { parseJson } from './json.ts'
-import { LESSON_KEYS, readWrittenLesson, type WrittenLesson } from './lesson.ts'
 import { matchName } from './names.ts'
 import { readWrittenRun } from './saved-run.ts'
 import { cleanAction, readWrittenScenario, WRITTEN_SCENARIO_KEYS, warnOfFormerScenario } from './scenario.ts'

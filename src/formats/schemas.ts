@@ -3,6 +3,18 @@
  * express the rules that relate two values, such as that a node exists.
  */
 
+import {
+  type DISPLAY_KEYS,
+  type EVENT_KEYS,
+  EVENT_KINDS,
+  type FORM_KEYS,
+  type LESSON_KEYS,
+  MAX_CHOICES,
+  MAX_NUMBER,
+  MAX_QUESTIONS,
+  MAX_TEXT_LENGTH,
+  type QUESTION_KEYS,
+} from '../features/course/lesson-file.ts'
 import { type AXIS_KEYS, AXIS_NAMES } from '../features/experiments/plan-file.ts'
 import { MEASURES } from '../features/experiments/sweep/measures.ts'
 import { MAX_CELLS, MAX_SEED, MAX_TRIALS, type PLAN_KEYS } from '../features/experiments/sweep/plan.ts'
@@ -46,18 +58,6 @@ import {
 import { FAULTS } from '../sim/faults/registry.ts'
 import { DECLARATIONS } from '../sim/protocols/registry.ts'
 import { LOGGED_DETAILS, LOGGED_SYSTEMS } from '../sim/trace/incident.ts'
-import {
-  type DISPLAY_KEYS,
-  type EVENT_KEYS,
-  EVENT_KINDS,
-  type FORM_KEYS,
-  type LESSON_KEYS,
-  MAX_CHOICES,
-  MAX_NUMBER,
-  MAX_QUESTIONS,
-  MAX_TEXT_LENGTH,
-  type QUESTION_KEYS,
-} from './lesson.ts'
 import {
   type CODE_KEYS,
   type DECLARATION_KEYS,

@@ -3,8 +3,8 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
 import { LAB } from '../../src/app/route.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { QUESTIONS } from '../../src/features/experiments/page/questions.ts'
-import { LESSONS } from '../../src/lessons/registry.ts'
 
 interface Picture {
   readonly shapes: readonly Readonly<Record<string, string>>[]

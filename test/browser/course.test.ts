@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test'
-import { LESSONS } from '../../src/lessons/registry.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { combinations } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { skipToAnswer } from './controls.ts'

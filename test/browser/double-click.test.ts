@@ -1,4 +1,4 @@
-import { LESSONS } from '../../src/lessons/registry.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { expect, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 

@@ -1,6 +1,6 @@
-import { practiceOf } from '../../src/app/lessons/course/outline.ts'
+import { practiceOf } from '../../src/features/course/page/course/outline.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { QUESTIONS } from '../../src/features/experiments/page/questions.ts'
-import { LESSONS } from '../../src/lessons/registry.ts'
 import { showPage, showPractice } from './controls.ts'
 import { expect, openPage, test } from './fixture.ts'
 

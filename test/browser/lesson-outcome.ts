@@ -1,4 +1,4 @@
-import type { Question } from '../../src/lessons/lesson.ts'
+import type { Question } from '../../src/features/course/lesson.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 /** Computes the outcome of a question on a single thread. */

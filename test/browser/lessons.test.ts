@@ -1,7 +1,7 @@
 import { URL_DEBOUNCE_MS } from '../../src/app/browser/url-sync.ts'
-import type { Answer, Question } from '../../src/lessons/lesson.ts'
-import { fillFigures, type QuestionText } from '../../src/lessons/lesson-text.ts'
-import { LESSONS } from '../../src/lessons/registry.ts'
+import type { Answer, Question } from '../../src/features/course/lesson.ts'
+import { fillFigures, type QuestionText } from '../../src/features/course/lesson-text.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { scenarioOf } from '../support/play.ts'
 import { atNight } from '../support/sample.ts'
@@ -413,7 +413,7 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await expect.poll(() => call(page, 'digest'), 'the original run is restored').toBe(digest)
 })
 
-// test/app/lessons/question-card.test.tsx checks the verdicts and the replies.
+// test/features/course/page/question-card.test.tsx checks the verdicts and the replies.
 for (const [lesson, said] of [
   ['cost', '32'],
   ['rumour', '7'],

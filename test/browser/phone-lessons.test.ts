@@ -1,8 +1,8 @@
 /** On a phone every question is read, answered and resolved below its picture, without scrolling. On a laptop the explanation fits too. */
 
 import type { Locator } from '@playwright/test'
-import { fillFigures } from '../../src/lessons/lesson-text.ts'
-import { LESSONS } from '../../src/lessons/registry.ts'
+import { fillFigures } from '../../src/features/course/lesson-text.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { combinations } from '../support/sample.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Frame } from '@playwright/test'
-import { plantBug, TASKS } from '../../src/lessons/tasks.ts'
+import { plantBug, TASKS } from '../../src/features/course/tasks.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { showPage, showView, skipToAnswer, switchToChinese } from './controls.ts'
 import { expect, openPage, type Page, test } from './fixture.ts'

@@ -1,5 +1,5 @@
 /** The shipped typeface, and text that can be read. */
-import { LESSONS } from '../../src/lessons/registry.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { widthInEms } from '../../src/ui/draw/text-width.ts'
 import { atNight } from '../support/sample.ts'

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { withVisibleControls } from '../../src/cli/output.ts'
 import { createProgram } from '../../src/cli/program.ts'
 import { withProgress } from '../../src/cli/progress-bar.ts'
-import { writeGift } from '../../src/lessons/gift.ts'
+import { writeGift } from '../../src/features/course/gift.ts'
 import { cli } from '../support/cli.ts'
 
 const NAME = 'a\u001b[2J\u009b\u202e\u2066\r\u2028b'

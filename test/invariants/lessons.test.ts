@@ -1,7 +1,7 @@
 /** A lesson's claims hold for any seed, and the run that it shows is typical. */
 import { describe, expect, test } from 'vitest'
-import type { Question } from '../../src/lessons/lesson.ts'
-import { LESSONS } from '../../src/lessons/registry.ts'
+import type { Question } from '../../src/features/course/lesson.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { nightly, share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'

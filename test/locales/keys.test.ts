@@ -1,11 +1,11 @@
 /** What the compiler cannot check: the keys of tables that are typed by name, and keys that replace each other. */
 
 import { expect, test } from 'vitest'
+import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../src/features/course/messages/challenges.ts'
 import { experimentsIn } from '../../src/features/experiments/messages/experiments.ts'
 import { findingsIn } from '../../src/features/experiments/messages/findings.ts'
 import { measureIn } from '../../src/features/experiments/messages/measure.ts'
 import { withTimeoutText } from '../../src/features/experiments/messages/timeout.ts'
-import { CHALLENGE_CARD, CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { CODE_REFERENCE } from '../../src/locales/code-reference.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'

@@ -1,8 +1,11 @@
 /** A script that edition 8 stored keeps its dialect. The JSON file was written by 1.11.0 and must not be regenerated. */
 import { expect, test } from 'vitest'
-import { answersName } from '../../src/app/lessons/course/answered.ts'
-import { customLessonFragment, readCustomLessonFragment } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { followNode } from '../../src/experiments/follow.ts'
+import { answersName } from '../../src/features/course/page/course/answered.ts'
+import {
+  customLessonFragment,
+  readCustomLessonFragment,
+} from '../../src/features/course/page/custom/custom-lesson.ts'
 import { sweepTable } from '../../src/features/experiments/sweep/table.ts'
 import { loadSubmission } from '../../src/features/lab/cli/submission.ts'
 import { simulate } from '../../src/index.ts'

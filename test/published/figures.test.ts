@@ -6,7 +6,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
-import { readCustomLesson, readCustomLessonFragment } from '../../src/app/lessons/custom/custom-lesson.ts'
+import {
+  readCustomLesson,
+  readCustomLessonFragment,
+} from '../../src/features/course/page/custom/custom-lesson.ts'
 import { readStoredResults } from '../../src/features/experiments/page/measurement.ts'
 import { sweepRows } from '../../src/features/experiments/sweep/table.ts'
 import { createSimulation, simulate } from '../../src/index.ts'

@@ -7,13 +7,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
+import { openPreferences } from '../../src/app/preferences.ts'
 import {
   customLessonFragment,
   readCustomLesson,
   readCustomLessonFragment,
-} from '../../src/app/lessons/custom/custom-lesson.ts'
-import { completedLessons } from '../../src/app/lessons/progress.ts'
-import { openPreferences } from '../../src/app/preferences.ts'
+} from '../../src/features/course/page/custom/custom-lesson.ts'
+import { completedLessons } from '../../src/features/course/page/progress.ts'
 import { readStoredResults } from '../../src/features/experiments/page/measurement.ts'
 import { simulate } from '../../src/index.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'

@@ -6,7 +6,7 @@ import { Scorm12API } from 'scorm-again/scorm12'
 import { expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
 import { coursePackage } from '../../scripts/scorm/package.ts'
-import { LESSONS } from '../../src/lessons/registry.ts'
+import { LESSONS } from '../../src/features/course/registry.ts'
 
 const DONE = 'gossip-playground-lessons'
 const ANSWERS = 'gossip-playground-answered-'

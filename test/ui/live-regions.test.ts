@@ -7,8 +7,8 @@ const BARE_STATUS = /<output\b|<(p|span)\b[^>]*role="status"/
 
 /** Their text passes, so nobody goes back to read it. */
 const PASSING = [
-  'src/app/lessons/custom/playlist-editor.tsx',
-  'src/app/lessons/question-card.tsx',
+  'src/features/course/page/custom/playlist-editor.tsx',
+  'src/features/course/page/question-card.tsx',
   'src/features/logs/page/logs-dialog.tsx',
   'src/app/playground/transport/transport.tsx',
   'src/ui/controls/copy-button.tsx',

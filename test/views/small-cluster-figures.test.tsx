@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { TradeOffFigures } from '../../src/app/playground/controls/trade-off-figures.tsx'
-import { lesson } from '../../src/lessons/lifeguard/lesson.ts'
-import { countFalsePositivesBetween } from '../../src/lessons/trace-queries.ts'
+import { lesson } from '../../src/features/course/lessons/lifeguard/lesson.ts'
+import { countFalsePositivesBetween } from '../../src/features/course/trace-queries.ts'
 import { en as t } from '../../src/locales/en.ts'
 import { nodeBadges } from '../../src/model/simulated/actual-state.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'

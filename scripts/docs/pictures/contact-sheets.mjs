@@ -4,7 +4,7 @@ import { inProject } from '../../project.mjs'
 import { waitForRest } from './screenshot.mjs'
 
 /** @import { Page } from '@playwright/test' */
-/** @import { LessonEntry } from '../../../src/lessons/registry.ts' */
+/** @import { LessonEntry } from '../../../src/features/course/registry.ts' */
 /** @import { NewPage } from './screenshot.mjs' */
 /** @typedef {{ label: string, png: Buffer, text: string }} Shot */
 

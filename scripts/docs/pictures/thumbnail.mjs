@@ -6,7 +6,7 @@ import { MOMENTS } from './thumbnail-list.mjs'
 import { traceShapes } from './trace-shapes.mjs'
 
 /** @import { Page } from '@playwright/test' */
-/** @import { LessonEntry } from '../../../src/lessons/registry.ts' */
+/** @import { LessonEntry } from '../../../src/features/course/registry.ts' */
 /** @import { NewPage } from './screenshot.mjs' */
 /** @import { Moment } from './thumbnail-list.mjs' */
 
@@ -28,7 +28,7 @@ const EXPERIMENT_FILE = 'src/app/thumbnails/experiment-thumbnails.json'
 
 // An old Node would fail on a static import of TypeScript before it reached the version check.
 const { QUESTIONS } = await import('../../../src/features/experiments/page/questions.ts')
-export const { LESSONS } = await import('../../../src/lessons/registry.ts')
+export const { LESSONS } = await import('../../../src/features/course/registry.ts')
 
 /**
  * By name, the function that takes and saves a thumbnail, and returns its size in bytes.

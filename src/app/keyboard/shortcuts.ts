@@ -1,11 +1,11 @@
 /** The page's keyboard shortcuts. */
 
+import { addMoment } from '../../features/course/page/custom/add-moment.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { peek, type Run, type Session } from '../../session/session.ts'
 import { isTruthHidden, observerOf } from '../../session/view-as.ts'
 import { err } from '../../sim/core/result.ts'
 import { ZOOM_STEP } from '../../views/graph/use-zoom.ts'
-import { addMoment } from '../lessons/custom/add-moment.ts'
 import type { Page } from '../page.ts'
 import {
   changeSpeed,

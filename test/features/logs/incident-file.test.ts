@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../scripts/project.mjs'
+import recorded from '../../../src/features/course/lessons/real-logs/incident.json' with { type: 'json' }
 import { anonymize, buildIncident } from '../../../src/features/logs/incident.ts'
 import { MAX_INCIDENT_EVENTS, writeIncident } from '../../../src/features/logs/incident-file.ts'
 import { readLogs } from '../../../src/features/logs/read.ts'
 import { readScenarioFile } from '../../../src/formats/reader.ts'
 import { SCHEMAS } from '../../../src/formats/schemas.ts'
-import recorded from '../../../src/lessons/real-logs/incident.json' with { type: 'json' }
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { type Incident, isLoggedBelief, type LoggedEvent } from '../../../src/sim/trace/incident.ts'
 import { contentOf, errorOf } from '../../support/files.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import serf from '../../../src/lessons/real-logs/incident.json' with { type: 'json' }
+import serf from '../../../src/features/course/lessons/real-logs/incident.json' with { type: 'json' }
 import { en } from '../../../src/locales/en.ts'
 import { loggedHistory } from '../../../src/model/logged/history.ts'
 import { createReplay } from '../../../src/session/incident/replay.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createApi } from '../../../src/app/api/api.ts'
-import { openScenarioBranch } from '../../../src/app/lessons/lesson-branch.ts'
+import { openScenarioBranch } from '../../../src/features/course/page/lesson-branch.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { OUTAGE } from '../../support/incidents.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { plantBug, TASKS } from '../../../src/lessons/tasks.ts'
+import { plantBug, TASKS } from '../../../src/features/course/tasks.ts'
 import { readDraft, replacedDrafts, saveDraft, settleDraft } from '../../../src/session/storage/drafts.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import RELEASES from '../../published/tasks.json'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { countNonLivePairs, createUntracedEngine } from '../../../src/experiments/cluster.ts'
+import { lesson } from '../../../src/features/course/lessons/push-sum/lesson.ts'
 import { readPlan } from '../../../src/features/experiments/sweep/plan.ts'
-import { lesson } from '../../../src/lessons/push-sum/lesson.ts'
 import { createSimulation } from '../../../src/library/simulation.ts'
 import { startingValue } from '../../../src/sim/core/members/node-table.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'

@@ -1,7 +1,7 @@
 /** The settings beside the picture: protocol, cluster size, main parameter and message loss. */
 import './control-bar.css'
 import { useRef, useState } from 'react'
-import type { PracticeSlider } from '../../../lessons/lesson.ts'
+import type { PracticeSlider } from '../../../features/course/lesson.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
 import { useCapabilities } from '../../../model/capabilities.ts'

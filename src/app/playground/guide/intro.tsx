@@ -1,6 +1,7 @@
 /** The side panel's account of the run's protocol, and its pointer to the lessons. */
 import { Fold } from '../fold.tsx'
 import './intro.css'
+import { completedLessons } from '../../../features/course/page/progress.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { satisfiesParameters } from '../../../sim/core/parameters/parameter.ts'
@@ -9,10 +10,9 @@ import { suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS } from '../../../sim/protocols/swim/settings.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { lazy } from '../../../views/lazy.tsx'
-import { completedLessons } from '../../lessons/progress.ts'
 import { usePage } from '../../page.ts'
 
-const NextSteps = lazy(async () => (await import('../../lessons/next-steps.tsx')).NextSteps)
+const NextSteps = lazy(async () => (await import('../../../features/course/page/next-steps.tsx')).NextSteps)
 
 /** The lesson suggested to new users. */
 const FIRST_LESSON = 'rumour'

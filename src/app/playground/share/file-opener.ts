@@ -1,5 +1,7 @@
 /** Opens a file of any kind where it belongs: a run, a script or logs in the playground, a lesson, or an experiment. */
 
+import { CUSTOM_LESSON } from '../../../features/course/page/custom/custom-lesson.ts'
+import { lessonFileFragment } from '../../../features/course/page/custom/lesson-address.ts'
 import { planRoute } from '../../../features/experiments/page/links.ts'
 import { MAX_PAGE_BLOCKS, measurementOf } from '../../../features/experiments/page/measurement.ts'
 import {
@@ -27,8 +29,6 @@ import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
 import { MAX_SCRIPT_LENGTH } from '../../../sim/core/user-code/custom-protocol.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
-import { CUSTOM_LESSON } from '../../lessons/custom/custom-lesson.ts'
-import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
 import type { Page } from '../../page.ts'
 
 /** Lessons and plans live in the address, as if they came from a link. */

@@ -1,5 +1,11 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useMemo, useState } from 'react'
+import {
+  CUSTOM_LESSON,
+  customLessonLink,
+  type LessonJson,
+  readCustomLessonFragment,
+} from '../../../features/course/page/custom/custom-lesson.ts'
 import { measurementOf } from '../../../features/experiments/page/measurement.ts'
 import { ResultDownloads } from '../../../features/experiments/page/result-downloads.tsx'
 import { UnrunEditsNote } from '../../../features/lab/page/script-files.tsx'
@@ -14,12 +20,6 @@ import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { runLink } from '../../api/api.ts'
 import { embedHeightFor } from '../../embed/height.ts'
-import {
-  CUSTOM_LESSON,
-  customLessonLink,
-  type LessonJson,
-  readCustomLessonFragment,
-} from '../../lessons/custom/custom-lesson.ts'
 import { type ShareContent, usePage } from '../../page.ts'
 import { pageUrl } from '../../route.ts'
 import { download } from './download.ts'

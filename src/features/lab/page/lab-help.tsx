@@ -1,9 +1,9 @@
 /** What the lab says about a test: a hint, and the lesson that explains it. */
 
-import { titleOf } from '../../../app/lessons/course/outline.ts'
 import { RouteLink } from '../../../app/route-link.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
+import { titleOf } from '../../course/page/course/outline.ts'
 import type { LabTest } from '../grading/test-names.ts'
 
 const LESSONS: Readonly<Record<LabTest, readonly string[]>> = {

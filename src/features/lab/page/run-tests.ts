@@ -1,7 +1,6 @@
 /** Runs a script's tests. They go on while a lesson is open. */
 
 import type { Page } from '../../../app/page.ts'
-import { TASKS } from '../../../lessons/tasks.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import type { FailedTest } from '../../../session/share/file.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
@@ -11,6 +10,7 @@ import { compile } from '../../../sim/script/program.ts'
 import { settingValuesOf } from '../../../views/code/editor/custom-script.ts'
 import { draftCode, runDraft } from '../../../views/code/editor/run-draft.ts'
 import type { EditorState } from '../../../views/shell.ts'
+import { TASKS } from '../../course/tasks.ts'
 import type { GradeRequest } from '../grading/grade.ts'
 import { LAB_TESTS } from '../grading/test-names.ts'
 import { startScriptCheck } from '../worker/script-check.ts'

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { SUGGESTIONS, targetOf, trySuggestion } from '../../../../src/app/playground/guide/suggestions.ts'
-import { LESSONS } from '../../../../src/lessons/registry.ts'
+import { LESSONS } from '../../../../src/features/course/registry.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { zh } from '../../../../src/locales/zh.ts'
 import { readStep } from '../../../../src/model/traced/step.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { plantBug, TASKS } from '../../../../src/features/course/tasks.ts'
 import { checkScriptInvariants } from '../../../../src/features/lab/grading/check-script.ts'
-import { plantBug, TASKS } from '../../../../src/lessons/tasks.ts'
 import { readScenario } from '../../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../../src/sim/engine/traced/call-replay.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { plantBug, TASKS } from '../../../../src/features/course/tasks.ts'
 import { describeFailingCase } from '../../../../src/features/lab/describe-grade.ts'
 import { gradeScript } from '../../../../src/features/lab/grading/grade.ts'
-import { plantBug, TASKS } from '../../../../src/lessons/tasks.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { TIMESTAMPS } from '../../../../src/sim/script/listings/timestamps.ts'
 import { slowTest, someOf, TIMEOUT_MS } from '../../../support/cases.ts'
