@@ -1,6 +1,6 @@
 /** The library's public API. Everything exported here is stable: see docs/upgrading.md. */
 
-export type { DeathReport, RunReport } from './experiments/run.ts'
+export type { DeathReport, RunReport } from './analysis/run.ts'
 export type { ActionInput, ScenarioInput } from './library/input.ts'
 export type {
   MemberEntry,

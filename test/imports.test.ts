@@ -44,7 +44,7 @@ const FEATURE_ROWS: Table = {
     'sim/core',
     'sim/script',
     'migrations',
-    'experiments',
+    'analysis',
     'session',
     'formats',
     'ui',
@@ -70,7 +70,7 @@ const FEATURE_ROWS: Table = {
     'sim/protocols',
     'sim/trace',
     'migrations',
-    'experiments',
+    'analysis',
     'session',
     'formats',
     'features/experiments/config',
@@ -102,7 +102,7 @@ const FEATURE_ROWS: Table = {
     'sim/core',
     'sim/protocols',
     'migrations',
-    'experiments',
+    'analysis',
     'session',
     'formats',
     'ui',
@@ -125,14 +125,14 @@ const FEATURE_ROWS: Table = {
     'sim/invariants',
     'sim/script',
     'sim/trace',
-    'experiments',
+    'analysis',
     'locales',
   ],
   'features/lab/cli': [
     'sim/core',
     'sim/engine',
     'sim/script',
-    'experiments',
+    'analysis',
     'session',
     'formats',
     'locales',
@@ -307,21 +307,22 @@ const ALLOWED: Table = {
   session: [...MODEL, 'migrations', 'sim/engine', 'sim/script', 'fflate', 'gifenc', 'mediabunny'],
   // A user's script can access only what is passed to it.
   'sim/script': ['sim/core', 'acorn'],
-  // A plan's protocol axis gives each protocol the settings of the playground's menu.
-  experiments: ['sim/invariants', ...MODEL, 'migrations', 'session', 'sim/engine', 'sim/script'],
+  analysis: ['sim/invariants', ...MODEL, 'migrations', 'session', 'sim/engine', 'sim/script'],
   // The reader of files, which the page, the command and the library share.
   formats: [
+    'analysis',
     'features',
     ...MODEL,
     'migrations',
     'session',
-    'experiments',
+
     'locales',
     'jsonc-parser',
     '@exodus',
     'acorn',
   ],
   cli: [
+    'analysis',
     'features',
     'sim/core',
     'sim/protocols',
@@ -329,7 +330,7 @@ const ALLOWED: Table = {
     'sim/engine',
     'sim/script',
     'session',
-    'experiments',
+
     'sim/invariants',
     'formats',
 
@@ -343,8 +344,8 @@ const ALLOWED: Table = {
     '@polka',
   ],
   // It runs in Node and in browsers, so it imports neither Node's modules nor React.
-  library: ['sim/core', 'sim/trace', 'sim/engine', 'session', 'experiments', 'formats', 'sim/invariants'],
-  'index.ts': ['sim/core', 'experiments', 'sim/invariants', 'library'],
+  library: ['analysis', 'sim/core', 'sim/trace', 'sim/engine', 'session', 'formats', 'sim/invariants'],
+  'index.ts': ['analysis', 'sim/core', 'sim/invariants', 'library'],
   element: ['session', 'app'],
   locales: ['features', 'sim/core'],
   // The building blocks of pictures and of the UI, which do not depend on a run.
@@ -393,7 +394,7 @@ const ALLOWED: Table = {
     'migrations',
 
     'session',
-    'experiments',
+
     'formats',
 
     'sim/invariants',

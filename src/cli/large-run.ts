@@ -1,7 +1,7 @@
 /** Runs a cluster that is too large for a trace, on the engine that the page uses for it. */
 
-import type { OnProgress } from '../experiments/progress.ts'
-import { type Death, newDeath, type RunReport, reportDeath } from '../experiments/run.ts'
+import type { OnProgress } from '../analysis/progress.ts'
+import { type Death, newDeath, type RunReport, reportDeath } from '../analysis/run.ts'
 import { withScriptErrors } from '../formats/script-errors.ts'
 import { hasSparseLists, withLargeClusters } from '../session/samples/limits.ts'
 import { scheduleOf } from '../sim/core/actions/schedule.ts'

@@ -1,5 +1,5 @@
 /** The terminal progress bar of long commands. */
-import type { OnProgress } from '../experiments/progress.ts'
+import type { OnProgress } from '../analysis/progress.ts'
 import type { Context } from './context.ts'
 
 /** Quick commands finish before the bar first appears. */

@@ -1,5 +1,5 @@
 /** A script's errors as the command and the library report them. */
-import type { RunReport } from '../experiments/run.ts'
+import type { RunReport } from '../analysis/run.ts'
 import { enCodeErrors } from '../locales/en/code-errors.ts'
 import { createFormat } from '../locales/format.ts'
 import type { Scenario } from '../sim/core/scenario.ts'

@@ -1,7 +1,7 @@
 /** The library's functions that run a scenario, to the end or round by round. */
 
-import { createReporter, type RunReport, runScenario } from '../experiments/run.ts'
-import { defaultRounds, describeLeftOut, MAX_ROUNDS } from '../experiments/run-length.ts'
+import { createReporter, type RunReport, runScenario } from '../analysis/run.ts'
+import { defaultRounds, describeLeftOut, MAX_ROUNDS } from '../analysis/run-length.ts'
 import { describeError } from '../formats/describe-error.ts'
 import { readActionInput, readScenarioFile } from '../formats/reader.ts'
 import { withScriptErrors } from '../formats/script-errors.ts'

@@ -1,4 +1,4 @@
-import { generateFuzzCase, withRandomCalls } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { generateFuzzCase, withRandomCalls } from '../../src/analysis/fuzz/fuzz-case.ts'
 import { withEdits } from '../../src/session/commands/edit-actions.ts'
 import { randomFaults } from '../../src/sim/core/actions/random-faults.ts'
 import { createRng } from '../../src/sim/core/math/rng.ts'

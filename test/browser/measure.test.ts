@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { spreadsheetCsv } from '../../src/experiments/csv.ts'
+import { spreadsheetCsv } from '../../src/analysis/csv.ts'
 import { blocksOf } from '../../src/features/experiments/sweep/block.ts'
 import { readPlan } from '../../src/features/experiments/sweep/plan.ts'
 import { asCsv, asJson, sweepTable } from '../../src/features/experiments/sweep/table.ts'

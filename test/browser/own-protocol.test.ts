@@ -1,6 +1,6 @@
 /** Writing a protocol: the editor beside the cluster, its problems, crashes and output. */
 
-import { runScenario } from '../../src/experiments/run.ts'
+import { runScenario } from '../../src/analysis/run.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'

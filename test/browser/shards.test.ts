@@ -1,4 +1,4 @@
-import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { generateFuzzCase } from '../../src/analysis/fuzz/fuzz-case.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { digestOf, play } from '../support/play.ts'
 import { atNight, share } from '../support/sample.ts'

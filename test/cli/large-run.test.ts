@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { runScenario } from '../../src/analysis/run.ts'
 import { RUN_REGISTRY, runLargeScenario } from '../../src/cli/large-run.ts'
-import { runScenario } from '../../src/experiments/run.ts'
 import { MAX_NODES, withLargeClusters } from '../../src/session/samples/limits.ts'
 import { readScenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { runScenario } from '../../src/experiments/run.ts'
+import { runScenario } from '../../src/analysis/run.ts'
 import { slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { scenarioOf } from '../support/play.ts'

@@ -1,6 +1,6 @@
 /** The fuzzer passes the listings of anti-entropy, push-sum and peer sampling, and catches a bug planted in one line of them. */
 import { expect, test } from 'vitest'
-import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { checkFuzzCase } from '../../src/analysis/fuzz/fuzz-case.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { DATA_INVARIANTS } from '../../src/sim/invariants/data.ts'
 import { PARTIAL_VIEW_INVARIANTS } from '../../src/sim/invariants/partial-views.ts'

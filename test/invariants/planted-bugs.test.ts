@@ -6,7 +6,7 @@ import {
   type FuzzCaseRunner,
   generateFuzzCase,
   shrink,
-} from '../../src/experiments/fuzz/fuzz-case.ts'
+} from '../../src/analysis/fuzz/fuzz-case.ts'
 import type { Fault } from '../../src/sim/core/actions/fault.ts'
 import { createRng } from '../../src/sim/core/math/rng.ts'
 import { ABSENT, LIVE, STALE } from '../../src/sim/core/members/belief.ts'

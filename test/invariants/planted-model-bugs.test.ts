@@ -3,7 +3,7 @@
  * catch them.
  */
 import { describe, expect, test } from 'vitest'
-import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { checkFuzzCase } from '../../src/analysis/fuzz/fuzz-case.ts'
 import type { Fault } from '../../src/sim/core/actions/fault.ts'
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../src/sim/core/members/belief.ts'
 import type { Env, NodeState, Protocol } from '../../src/sim/core/protocol.ts'

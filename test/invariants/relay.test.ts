@@ -1,6 +1,6 @@
 /** Timestamp gossip with `spread: 'relay'`: its rule, its cost and its size limit. */
 import { expect, test } from 'vitest'
-import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { checkFuzzCase } from '../../src/analysis/fuzz/fuzz-case.ts'
 import { withEdits } from '../../src/session/commands/edit-actions.ts'
 import { readScenario } from '../../src/sim/core/scenario.ts'
 import { createLargeClusterEngine } from '../../src/sim/engine/fast/large-cluster.ts'

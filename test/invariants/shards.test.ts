@@ -1,6 +1,6 @@
 /** The number of workers does not affect a run. */
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { generateFuzzCase } from '../../src/analysis/fuzz/fuzz-case.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createWorkerEngine } from '../../src/sim/engine/workers/worker-engine.ts'
 import { share, TIMEOUT_MS } from '../support/cases.ts'

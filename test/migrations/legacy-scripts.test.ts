@@ -1,6 +1,6 @@
 /** A script that edition 8 stored keeps its dialect. The JSON file was written by 1.11.0 and must not be regenerated. */
 import { expect, test } from 'vitest'
-import { followNode } from '../../src/experiments/follow.ts'
+import { followNode } from '../../src/analysis/follow.ts'
 import { answersName } from '../../src/features/course/page/course/answered.ts'
 import {
   customLessonFragment,

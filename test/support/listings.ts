@@ -1,6 +1,6 @@
 /** Fuzzed scenarios for the protocols that have a script, varying the parameters that the script reads. */
 
-import { type FuzzCase, generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { type FuzzCase, generateFuzzCase } from '../../src/analysis/fuzz/fuzz-case.ts'
 import { type Declaration, findProtocol } from '../../src/sim/core/protocol.ts'
 import { readScenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'

@@ -3,7 +3,7 @@
  * output. The engine itself knows nothing of the hooks.
  */
 
-import type { FuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import type { FuzzCase } from '../../src/analysis/fuzz/fuzz-case.ts'
 import type { Fault } from '../../src/sim/core/actions/fault.ts'
 import { findProtocol, type Message, type NodeState, type Protocol } from '../../src/sim/core/protocol.ts'
 import { createHost, type Host } from '../../src/sim/engine/node/host.ts'

@@ -195,7 +195,7 @@ const stale = (tFail) => ({
 const staleness = {
   title: 'False positives under message loss',
   about: `No node fails in this experiment, so every stale entry in a member list is a false positive. The table shows the share of entries that are
-stale at the start of a round. An independent simulation in \`test/experiments/false-positives.test.ts\` agrees within 5 %.
+stale at the start of a round. An independent simulation in \`test/analysis/false-positives.test.ts\` agrees within 5 %.
 
     npm run -s lab -- ${sweep('staleness')}`,
   columns: ['nodes, T_fail', ...LOSSES.map((loss) => `${loss} % lost`)],

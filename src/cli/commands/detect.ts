@@ -1,8 +1,8 @@
 /** The `detect` command: measures how long failure detection takes. */
 import { Command, Option } from 'commander'
-import { MAX_COPIED_NODES } from '../../experiments/cluster.ts'
-import { type DetectOptions, detect, NETWORK } from '../../experiments/detect.ts'
-import { DEFAULT_ROUNDS } from '../../experiments/run-length.ts'
+import { MAX_COPIED_NODES } from '../../analysis/cluster.ts'
+import { type DetectOptions, detect, NETWORK } from '../../analysis/detect.ts'
+import { DEFAULT_ROUNDS } from '../../analysis/run-length.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { choice, type Params } from '../../sim/core/parameters/parameter.ts'
 import { type Declaration, findProtocol } from '../../sim/core/protocol.ts'

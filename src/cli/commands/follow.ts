@@ -1,6 +1,6 @@
 /** The `follow` command: traces one handler call of a node, line by line. */
 import { Command } from 'commander'
-import { followNode, TIMEOUT_ROUNDS } from '../../experiments/follow.ts'
+import { followNode, TIMEOUT_ROUNDS } from '../../analysis/follow.ts'
 import { describeDiagnostic } from '../../formats/script-errors.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { scriptDeclaration, scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'

@@ -1,6 +1,6 @@
 /** The `mistake` command: computes the T_fail that makes false positives rare. */
 import { Command } from 'commander'
-import { defaultTimeoutRounds, reportFalsePositives } from '../../experiments/false-positives.ts'
+import { defaultTimeoutRounds, reportFalsePositives } from '../../analysis/false-positives.ts'
 import { MIN_FALSE_POSITIVE } from '../../sim/core/members/false-positive.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'

@@ -1,6 +1,6 @@
 /** The `rumour` command: measures the residue, traffic and delay of rumour mongering. */
 import { Command, type Option } from 'commander'
-import { measureRumour } from '../../experiments/rumour.ts'
+import { measureRumour } from '../../analysis/rumour.ts'
 import { onOrOff } from '../../sim/core/parameters/parameter.ts'
 import { EXCHANGE, K } from '../../sim/protocols/rumour.ts'
 import type { Context } from '../context.ts'

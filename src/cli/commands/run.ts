@@ -1,8 +1,8 @@
 /** The `run` command: runs a scenario and reports its digest, messages and failures. */
 import { Command } from 'commander'
-import type { OnProgress } from '../../experiments/progress.ts'
-import { createReporter, type RunReport, runScenario } from '../../experiments/run.ts'
-import { DEFAULT_ROUNDS, defaultRounds, describeLeftOut, MAX_ROUNDS } from '../../experiments/run-length.ts'
+import type { OnProgress } from '../../analysis/progress.ts'
+import { createReporter, type RunReport, runScenario } from '../../analysis/run.ts'
+import { DEFAULT_ROUNDS, defaultRounds, describeLeftOut, MAX_ROUNDS } from '../../analysis/run-length.ts'
 import { withScriptErrors } from '../../formats/script-errors.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'

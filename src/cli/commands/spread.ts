@@ -1,6 +1,6 @@
 /** The `spread` command: measures the rounds until all nodes have one new timestamp. */
 import { Command } from 'commander'
-import { measureSpread } from '../../experiments/spread.ts'
+import { measureSpread } from '../../analysis/spread.ts'
 import { STAGGER } from '../../sim/core/parameters/cluster-parameters.ts'
 import { EXCHANGE, FANOUT, SNAPSHOT, SPREAD } from '../../sim/protocols/timestamps.ts'
 import type { Context } from '../context.ts'

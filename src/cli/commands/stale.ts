@@ -1,6 +1,6 @@
 /** The `stale` command: measures how often healthy members are marked stale. */
 import { Command } from 'commander'
-import { measureStaleness } from '../../experiments/false-positives.ts'
+import { measureStaleness } from '../../analysis/false-positives.ts'
 import type { Context } from '../context.ts'
 import { unwrap } from '../errors.ts'
 import { lossOption } from '../loss-option.ts'

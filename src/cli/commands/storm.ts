@@ -1,6 +1,6 @@
 /** The `storm` command: fuzzes the protocols with random faults and checks every invariant. */
 import { Command } from 'commander'
-import { fuzzPassed, runFuzzer } from '../../experiments/fuzz/fuzz.ts'
+import { fuzzPassed, runFuzzer } from '../../analysis/fuzz/fuzz.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { INVARIANTS } from '../../sim/invariants/registry.ts'
 import type { Context } from '../context.ts'

@@ -1,6 +1,6 @@
 /** The `theory` command: computes exactly how fast an update spreads under synchronous gossip. */
 import { Command } from 'commander'
-import { reportTheory } from '../../experiments/spread.ts'
+import { reportTheory } from '../../analysis/spread.ts'
 import type { Exchange } from '../../sim/core/math/spread-theory.ts'
 import { EXCHANGE, FANOUT } from '../../sim/protocols/timestamps.ts'
 import type { Context } from '../context.ts'

@@ -1,7 +1,7 @@
 /** The timeout that a scenario gets if it sets none. */
 
 import { describe, expect, test } from 'vitest'
-import { watchCluster } from '../../../src/experiments/watched-cluster.ts'
+import { watchCluster } from '../../../src/analysis/watched-cluster.ts'
 import { createSimulation, simulate } from '../../../src/index.ts'
 import {
   comparisonScenario,

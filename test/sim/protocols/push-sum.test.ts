@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { countNonLivePairs, createUntracedEngine } from '../../../src/experiments/cluster.ts'
+import { countNonLivePairs, createUntracedEngine } from '../../../src/analysis/cluster.ts'
 import { lesson } from '../../../src/features/course/lessons/push-sum/lesson.ts'
 import { readPlan } from '../../../src/features/experiments/sweep/plan.ts'
 import { createSimulation } from '../../../src/library/simulation.ts'

@@ -1,6 +1,6 @@
 /** Formats a student's answers as plain text to hand in. */
 
-import { escapeFormula } from '../../../experiments/csv.ts'
+import { escapeFormula } from '../../../analysis/csv.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { showControls } from '../../../sim/core/input/control-characters.ts'

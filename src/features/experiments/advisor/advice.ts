@@ -6,7 +6,7 @@ import {
   intervalOfMean,
   rounded,
   summarize,
-} from '../../../experiments/statistics.ts'
+} from '../../../analysis/statistics.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { type BlockResult, valuesByTrial } from '../sweep/block.ts'
 import { STEADY_ROUNDS } from '../sweep/measure.ts'

@@ -1,9 +1,9 @@
 /** Downloads an experiment's results as CSV, JSON or a standalone SVG chart. */
 
+import { spreadsheetCsv } from '../../../analysis/csv.ts'
 import { usePage } from '../../../app/page.ts'
 import { download } from '../../../app/playground/share/download.ts'
 import { SharePart } from '../../../app/playground/share/share-link.tsx'
-import { spreadsheetCsv } from '../../../experiments/csv.ts'
 import { compact } from '../../../model/figures/figure.ts'
 import { showControls } from '../../../sim/core/input/control-characters.ts'
 import { wrapText } from '../../../ui/draw/pen.ts'

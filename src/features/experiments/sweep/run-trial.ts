@@ -1,10 +1,10 @@
 /** Runs one trial of each measure that `measures.ts` declares. */
 
-import { countNonLivePairs, createUntracedEngine } from '../../../experiments/cluster.ts'
-import { createCounter } from '../../../experiments/counters.ts'
-import { declaresDead, runUntilDetected } from '../../../experiments/detection-trial.ts'
-import { watchRumour } from '../../../experiments/rumour.ts'
-import { watchCluster } from '../../../experiments/watched-cluster.ts'
+import { countNonLivePairs, createUntracedEngine } from '../../../analysis/cluster.ts'
+import { createCounter } from '../../../analysis/counters.ts'
+import { declaresDead, runUntilDetected } from '../../../analysis/detection-trial.ts'
+import { watchRumour } from '../../../analysis/rumour.ts'
+import { watchCluster } from '../../../analysis/watched-cluster.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { FastEngine } from '../../../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine } from '../../../sim/engine/fast/large-cluster.ts'

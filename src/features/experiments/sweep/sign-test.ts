@@ -1,5 +1,5 @@
 /** The one rule for whether two cells differ by more than chance: an exact two-sided sign test of their paired runs. */
-import { rounded } from '../../../experiments/statistics.ts'
+import { rounded } from '../../../analysis/statistics.ts'
 import { type BlockResult, valuesByTrial } from './block.ts'
 import type { SweepPlan } from './plan.ts'
 import { tableUnitOf } from './table.ts'

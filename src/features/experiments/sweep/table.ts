@@ -1,7 +1,7 @@
 /** Aggregates a sweep's results into a table with one row per cell and outcome, in comparable units. */
 
-import { scriptCsv } from '../../../experiments/csv.ts'
-import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../../../experiments/statistics.ts'
+import { scriptCsv } from '../../../analysis/csv.ts'
+import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../../../analysis/statistics.ts'
 import { TIMEOUTS } from '../../../sim/core/parameters/main-parameter.ts'
 import { type ParameterValue, type Params, valueIn } from '../../../sim/core/parameters/parameter.ts'
 import { hasGrowingDefault } from '../../../sim/core/parameters/timeouts.ts'

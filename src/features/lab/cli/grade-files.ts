@@ -1,7 +1,7 @@
 /** Runs the tests on each file of a class, and tells a script's own failures from the limits of the machine. */
 import { Tinypool } from 'tinypool'
+import type { OnProgress } from '../../../analysis/progress.ts'
 import type { Context } from '../../../cli/context.ts'
-import type { OnProgress } from '../../../experiments/progress.ts'
 import { loadMessages } from '../../../locales/index.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { unchangedTemplate } from '../../../sim/script/templates.ts'

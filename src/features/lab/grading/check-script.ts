@@ -9,7 +9,7 @@ import {
   NO_STORM,
   runFuzzCase,
   shrink,
-} from '../../../experiments/fuzz/fuzz-case.ts'
+} from '../../../analysis/fuzz/fuzz-case.ts'
 import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
 import { LATER_PARAMETERS } from '../../../sim/core/parameters/later-parameters.ts'
 import type { Parameter } from '../../../sim/core/parameters/parameter.ts'

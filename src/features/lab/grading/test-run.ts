@@ -3,7 +3,7 @@
  * would not do, because it has neither the bodies of messages nor the stamps of removed members.
  */
 
-import { createReporter, type RunReport } from '../../../experiments/run.ts'
+import { createReporter, type RunReport } from '../../../analysis/run.ts'
 import { ABSENT, type Members } from '../../../sim/core/members/belief.ts'
 import { ROUND_MS, TICKS_PER_ROUND } from '../../../sim/core/parameters/cluster-parameters.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { runUntilDetected } from '../../../../src/experiments/detection-trial.ts'
-import { watchCluster } from '../../../../src/experiments/watched-cluster.ts'
+import { runUntilDetected } from '../../../../src/analysis/detection-trial.ts'
+import { watchCluster } from '../../../../src/analysis/watched-cluster.ts'
 import { applicableMeasures } from '../../../../src/features/experiments/page/plan-draft.ts'
 import { suggestionsFor } from '../../../../src/model/race/suggestions.ts'
 import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'

@@ -1,7 +1,7 @@
 /** What the Experiments page says about a result. */
 
 import { beforeAll, expect, test, vi } from 'vitest'
-import { runScenario } from '../../../../src/experiments/run.ts'
+import { runScenario } from '../../../../src/analysis/run.ts'
 import { FORMER_QUESTIONS } from '../../../../src/features/experiments/page/questions.ts'
 import { SweepResults } from '../../../../src/features/experiments/page/sweep-results.tsx'
 import {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../../scripts/project.mjs'
-import { runScenario } from '../../../../src/experiments/run.ts'
+import { runScenario } from '../../../../src/analysis/run.ts'
 import { blocksOf, prepareTrial } from '../../../../src/features/experiments/sweep/block.ts'
 import { readPlan } from '../../../../src/features/experiments/sweep/plan.ts'
 import { runSweepBlock } from '../../../../src/features/experiments/sweep/task.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { intervalOfMean } from '../../../../src/experiments/statistics.ts'
+import { intervalOfMean } from '../../../../src/analysis/statistics.ts'
 import { toBlockResult } from '../../../../src/features/experiments/sweep/block.ts'
 import { sweepRows } from '../../../../src/features/experiments/sweep/table.ts'
 import { planOf, sweep } from '../../../support/sweep.ts'

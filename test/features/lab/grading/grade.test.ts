@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { runScenario } from '../../../../src/experiments/run.ts'
+import { runScenario } from '../../../../src/analysis/run.ts'
 import { gradeScript } from '../../../../src/features/lab/grading/grade.ts'
 import { STARTER_SCRIPT } from '../../../../src/sim/script/templates.ts'
 import { slowTest, someOf, TIMEOUT_MS } from '../../../support/cases.ts'

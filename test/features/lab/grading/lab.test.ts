@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { MERGE_LINE } from '../../../../scripts/docs/pictures/list.mjs'
-import { runScenario } from '../../../../src/experiments/run.ts'
+import { runScenario } from '../../../../src/analysis/run.ts'
 import { describeFailingCase } from '../../../../src/features/lab/describe-grade.ts'
 import { gradeScript } from '../../../../src/features/lab/grading/grade.ts'
 import { ONE_CRASH } from '../../../../src/features/lab/grading/membership-tests.ts'

@@ -1,4 +1,4 @@
-import { detectMany, warmUp } from '../../../../src/experiments/detection-trial.ts'
+import { detectMany, warmUp } from '../../../../src/analysis/detection-trial.ts'
 import { readScenario, type Scenario } from '../../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 

@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
-import { checkFuzzCase, withRandomCalls } from '../../../../src/experiments/fuzz/fuzz-case.ts'
+import { checkFuzzCase, withRandomCalls } from '../../../../src/analysis/fuzz/fuzz-case.ts'
 import { carryOverActions } from '../../../../src/sim/core/actions/carry-over.ts'
 import { faultPool } from '../../../../src/sim/core/actions/random-faults.ts'
 import { scheduleOf } from '../../../../src/sim/core/actions/schedule.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { spreadScenario, spreadTrials } from '../../../../src/experiments/spread.ts'
+import { spreadScenario, spreadTrials } from '../../../../src/analysis/spread.ts'
 import { type Exchange, spreadTheory } from '../../../../src/sim/core/math/spread-theory.ts'
 import { share, slowTest, TIMEOUT_MS } from '../../../support/cases.ts'
 import { cli } from '../../../support/cli.ts'
@@ -15,7 +15,7 @@ interface Row {
 }
 
 const figures = JSON.parse(
-  readFileSync(join(import.meta.dirname, '../../../experiments/figures.json'), 'utf8'),
+  readFileSync(join(import.meta.dirname, '../../../analysis/figures.json'), 'utf8'),
 ) as {
   readonly spread: { readonly rows: Readonly<Record<string, readonly Row[]>> }
 }

@@ -1,6 +1,6 @@
 /** The topologies' links, and how fast gossip spreads over them. */
 import { describe, expect, test } from 'vitest'
-import { createUntracedEngine } from '../../../../src/experiments/cluster.ts'
+import { createUntracedEngine } from '../../../../src/analysis/cluster.ts'
 import { withTimeoutRounds } from '../../../../src/session/samples/scale-up.ts'
 import { neighboursOf, topologyOf } from '../../../../src/sim/core/network/topology.ts'
 import { TOPOLOGY } from '../../../../src/sim/core/parameters/cluster-parameters.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { generateFuzzCase } from '../../../../src/experiments/fuzz/fuzz-case.ts'
+import { generateFuzzCase } from '../../../../src/analysis/fuzz/fuzz-case.ts'
 import { scheduleOf } from '../../../../src/sim/core/actions/schedule.ts'
 import type { Scenario } from '../../../../src/sim/core/scenario.ts'
 import { createLargeClusterEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'

@@ -1,6 +1,6 @@
 /** Whole SWIM clusters: dissemination, slow members and partitions. */
 import { describe, expect, test } from 'vitest'
-import { warmUp } from '../../../../src/experiments/detection-trial.ts'
+import { warmUp } from '../../../../src/analysis/detection-trial.ts'
 import { createRng } from '../../../../src/sim/core/math/rng.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createDeathWatch } from '../../../../src/experiments/run.ts'
+import { createDeathWatch } from '../../../../src/analysis/run.ts'
 import { BELIEFS, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import { EMPTY_DIGEST } from '../../../../src/sim/core/records/digest.ts'
 import {

@@ -1,7 +1,7 @@
 /** Sums up a class by student: whose scripts are identical, which file counts, and the CSV for a gradebook. */
 
+import { type CsvValue, spreadsheetLines } from '../../../../analysis/csv.ts'
 import { pathKey } from '../../../../cli/paths.ts'
-import { type CsvValue, spreadsheetLines } from '../../../../experiments/csv.ts'
 import {
   type Limit,
   labelOf,

@@ -3,7 +3,7 @@
  * rules that shares no code with the protocols, the engine or the faults.
  */
 import { describe, expect, test } from 'vitest'
-import { measureStaleness } from '../../src/experiments/false-positives.ts'
+import { measureStaleness } from '../../src/analysis/false-positives.ts'
 import { IS_FULL } from '../support/cases.ts'
 
 const WARM_UP = 60

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { measureStaleness } from '../../src/experiments/false-positives.ts'
-import { measureSpread } from '../../src/experiments/spread.ts'
+import { measureStaleness } from '../../src/analysis/false-positives.ts'
+import { measureSpread } from '../../src/analysis/spread.ts'
 import { nightly, share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 
 interface Row {

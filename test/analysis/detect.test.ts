@@ -1,6 +1,6 @@
 /** Checks detection times against the SWIM paper and a real memberlist 0.2.2 cluster. */
 import { describe, expect, test } from 'vitest'
-import type { DetectReport } from '../../src/experiments/detect.ts'
+import type { DetectReport } from '../../src/analysis/detect.ts'
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
 import { IS_FULL, nightly, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'

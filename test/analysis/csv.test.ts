@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { scriptCsv, spreadsheetCsv } from '../../src/experiments/csv.ts'
+import { scriptCsv, spreadsheetCsv } from '../../src/analysis/csv.ts'
 import { CASES } from '../support/cases.ts'
 
 /** Splits CSV as a spreadsheet does: a quote counts only at the start of a cell. */

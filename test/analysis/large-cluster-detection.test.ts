@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { detectInLargeCluster } from '../../src/experiments/detect.ts'
+import { detectInLargeCluster } from '../../src/analysis/detect.ts'
 import { IS_FULL, nightly, slowTest } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 

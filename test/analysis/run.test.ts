@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { runScenario } from '../../src/experiments/run.ts'
+import { runScenario } from '../../src/analysis/run.ts'
 import { CASES } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { digestOf, hear, play, scenarioOf } from '../support/play.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { fuzzCaseLink, fuzzPassed, runFuzzer } from '../../../src/experiments/fuzz/fuzz.ts'
-import { checkFuzzCase, generateFuzzCase } from '../../../src/experiments/fuzz/fuzz-case.ts'
+import { fuzzCaseLink, fuzzPassed, runFuzzer } from '../../../src/analysis/fuzz/fuzz.ts'
+import { checkFuzzCase, generateFuzzCase } from '../../../src/analysis/fuzz/fuzz-case.ts'
 import { readFragment, writeFragment } from '../../../src/session/share/link.ts'
 import type { Fault } from '../../../src/sim/core/actions/fault.ts'
 import { randomFaults } from '../../../src/sim/core/actions/random-faults.ts'

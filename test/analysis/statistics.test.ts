@@ -1,6 +1,6 @@
 /** Checks that 90 % confidence intervals contain a known true value nine times in ten. */
 import { expect, test } from 'vitest'
-import { type ConfidenceInterval, intervalOfCounts } from '../../src/experiments/statistics.ts'
+import { type ConfidenceInterval, intervalOfCounts } from '../../src/analysis/statistics.ts'
 import { blocksOf } from '../../src/features/experiments/sweep/block.ts'
 import { readPlan } from '../../src/features/experiments/sweep/plan.ts'
 import { sweepRows } from '../../src/features/experiments/sweep/table.ts'

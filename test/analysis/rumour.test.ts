@@ -4,8 +4,8 @@
  * many.
  */
 import { describe, expect, test } from 'vitest'
-import { measureRumour } from '../../src/experiments/rumour.ts'
-import type { Summary } from '../../src/experiments/statistics.ts'
+import { measureRumour } from '../../src/analysis/rumour.ts'
+import type { Summary } from '../../src/analysis/statistics.ts'
 import type { Params } from '../../src/sim/core/parameters/parameter.ts'
 import { nightly, share, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
