@@ -1,15 +1,8 @@
 /** The English messages. */
 
-import { enChallengeTitles } from '../features/course/messages/en/challenge-titles.ts'
-import { enCourse } from '../features/course/messages/en/course.ts'
-import { enExercises, enExerciseTitles } from '../features/course/messages/en/exercises.ts'
-import { enLessons, enLessonTitles } from '../features/course/messages/en/lessons.ts'
-import { enPlaylist } from '../features/course/messages/en/playlist.ts'
-import { enScriptTests, enTasks } from '../features/lab/messages/en/code-tasks.ts'
-import { enLab } from '../features/lab/messages/en/lab.ts'
-import { enStory } from '../features/lab/messages/en/story.ts'
-import { enLogFindings } from '../features/logs/messages/en/log-findings.ts'
-import { enLogs } from '../features/logs/messages/en/logs.ts'
+import { enCourseMessages } from '../features/course/messages/en.ts'
+import { enLabMessages } from '../features/lab/messages/en.ts'
+import { enLogsMessages } from '../features/logs/messages/en.ts'
 import { enAges } from './en/ages.ts'
 import { enClusterStatus } from './en/cluster-status.ts'
 import { enCodeErrors } from './en/code-errors.ts'
@@ -93,8 +86,6 @@ export const en = {
   acting: enFaultMenu(format),
   exports: enExportNames,
   recording: enSharing(format),
-  lessons: enLessons(format),
-  lessonTitles: enLessonTitles,
   help: enHelp,
   guide: enGuide,
   suggestions: enSuggestions(format),
@@ -109,22 +100,14 @@ export const en = {
   protocolNames: enProtocolNames,
   choices: enChoices,
   protocols: enProtocols,
-  ...enLogFindings(format),
   spaceTime: enSpaceTime(format),
-  logs: enLogs(format),
-  playlist: enPlaylist(format),
-  taskMessages: enTasks,
-  exercises: enExercises,
-  challengeTitles: enChallengeTitles,
-  exerciseTitles: enExerciseTitles,
-  course: enCourse(format),
   errors: enErrors(format, { ...enFaultFields, ...enParameters }),
   code: enCodeErrors(format),
   codeView: enCodeView(format),
   codeWarning: enCodeWarning(format),
-  lab: enLab,
-  story: enStory(format),
-  ownText: enScriptTests(format),
+  ...enCourseMessages(format),
+  ...enLabMessages(format),
+  ...enLogsMessages(format),
 }
 
 export type Messages = typeof en

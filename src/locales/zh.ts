@@ -1,15 +1,8 @@
 /** The Chinese messages. */
 
-import { zhChallengeTitles } from '../features/course/messages/zh/challenge-titles.ts'
-import { zhCourse } from '../features/course/messages/zh/course.ts'
-import { zhExercises, zhExerciseTitles } from '../features/course/messages/zh/exercises.ts'
-import { zhLessons, zhLessonTitles } from '../features/course/messages/zh/lessons.ts'
-import { zhPlaylist } from '../features/course/messages/zh/playlist.ts'
-import { zhScriptTests, zhTasks } from '../features/lab/messages/zh/code-tasks.ts'
-import { zhLab } from '../features/lab/messages/zh/lab.ts'
-import { zhStory } from '../features/lab/messages/zh/story.ts'
-import { zhLogFindings } from '../features/logs/messages/zh/log-findings.ts'
-import { zhLogs } from '../features/logs/messages/zh/logs.ts'
+import { zhCourseMessages } from '../features/course/messages/zh.ts'
+import { zhLabMessages } from '../features/lab/messages/zh.ts'
+import { zhLogsMessages } from '../features/logs/messages/zh.ts'
 import type { Messages } from './en.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
@@ -92,8 +85,6 @@ export const zh: Messages = {
   acting: zhFaultMenu(format),
   exports: zhExportNames,
   recording: zhSharing(format),
-  lessons: zhLessons(format),
-  lessonTitles: zhLessonTitles,
   help: zhHelp,
   guide: zhGuide,
   suggestions: zhSuggestions(format),
@@ -108,20 +99,12 @@ export const zh: Messages = {
   protocolNames: zhProtocolNames,
   choices: zhChoices,
   protocols: zhProtocols,
-  ...zhLogFindings(format),
   spaceTime: zhSpaceTime(format),
-  logs: zhLogs(format),
-  playlist: zhPlaylist(format),
-  taskMessages: zhTasks,
-  exercises: zhExercises,
-  challengeTitles: zhChallengeTitles,
-  exerciseTitles: zhExerciseTitles,
-  course: zhCourse(format),
   errors: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
   code: zhCodeErrors(format),
   codeView: zhCodeView(format),
   codeWarning: zhCodeWarning(format),
-  lab: zhLab,
-  story: zhStory(format),
-  ownText: zhScriptTests(format),
+  ...zhCourseMessages(format),
+  ...zhLabMessages(format),
+  ...zhLogsMessages(format),
 }
