@@ -17,7 +17,15 @@ type Table = Readonly<Record<string, readonly string[]>>
 
 /** The rows of the features. Each has its logic at its top, its components in `page` and its commands in `cli`. */
 const FEATURE_ROWS: Table = {
-  'features/course': ['sim/core', 'sim/trace', 'migrations', 'session', 'formats', 'features/course/lessons'],
+  'features/course': [
+    'sim/core',
+    'sim/trace',
+    'migrations',
+    'session',
+    'formats',
+    'locales',
+    'features/course/lessons',
+  ],
   'features/course/challenges': ['sim/core', 'sim/trace', 'features/course'],
   'features/course/cli': [
     'sim/core',
@@ -212,6 +220,7 @@ const ENTRIES: Table = {
     'cli/lessons.ts',
     'exercises/list.ts',
     'lesson-file.ts',
+    'lesson-schema.ts',
     'lesson.ts',
     'messages/en.ts',
     'messages/zh.ts',
@@ -240,8 +249,8 @@ const ENTRIES: Table = {
     'page/measurement.ts',
     'page/result-downloads.tsx',
     'plan-file.ts',
+    'plan-schema.ts',
     'sweep/block.ts',
-    'sweep/measures.ts',
     'sweep/plan.ts',
     'sweep/results.ts',
     'sweep/table.ts',
@@ -266,6 +275,7 @@ const ENTRIES: Table = {
   logs: [
     'cli/logs.ts',
     'incident-file.ts',
+    'incident-schema.ts',
     'messages/en.ts',
     'messages/zh.ts',
     'page/imported-logs.ts',
