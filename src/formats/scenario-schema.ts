@@ -23,12 +23,7 @@ import {
 } from '../sim/core/user-code/custom-protocol.ts'
 import { FAULTS } from '../sim/faults/registry.ts'
 import { DECLARATIONS } from '../sim/protocols/registry.ts'
-import {
-  type CODE_KEYS,
-  type DECLARATION_KEYS,
-  type SETTING_KEYS,
-  type WRITTEN_SCENARIO_KEYS,
-} from './scenario.ts'
+import type { CODE_KEYS, DECLARATION_KEYS, SETTING_KEYS, WRITTEN_SCENARIO_KEYS } from './scenario.ts'
 
 export type Schema = Readonly<Record<string, unknown>>
 

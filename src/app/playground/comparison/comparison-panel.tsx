@@ -1,6 +1,7 @@
 /** The side panel of a comparison: its question, the answer with its bars, and the other figures. */
 import './comparison-panel.css'
 import { useMemo } from 'react'
+import { MeasureButton } from '../../../features/experiments/page/measure-button.tsx'
 import type { Messages } from '../../../locales/index.ts'
 import { readCrashChart } from '../../../model/crash-chart.ts'
 import { comparisonManagerOf } from '../../../model/race/comparison-manager.ts'
@@ -26,7 +27,6 @@ import { AnswerSentences, FigureTable, RaceButton } from '../../../views/compare
 import { UpdateChart } from '../../../views/compare/update-chart.tsx'
 import { useBothRuns } from '../../../views/compare/use-both-runs.ts'
 import { CrashChart } from '../../../views/panel/crash-chart.tsx'
-import { MeasureButton } from './measure-button.tsx'
 
 export function ComparisonPanel({ run: handle }: RunProps) {
   const run = useLiveOn(handle, ({ store }) => [store.get().scenario])

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { decodeScript } from '../../src/formats/script-encoding.ts'
+import { decodeScript } from '../../../src/features/lab/script-encoding.ts'
 
 /** Each character of the text stands for one byte. */
 const decode = (text: string) => decodeScript(Buffer.from(text, 'latin1'))

@@ -1,7 +1,7 @@
 /** Turns the bytes of a script into text. Its comments may be in any code page, because they do not change what it does. */
 import { tokenizer } from 'acorn'
-import type { Result } from '../sim/core/result.ts'
-import { decodeText } from './encoding.ts'
+import { decodeText } from '../../formats/encoding.ts'
+import type { Result } from '../../sim/core/result.ts'
 
 export function decodeScript(bytes: Uint8Array): Result<string> {
   return decodeText(bytes, withBlankComments)

@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
-import { comparisonPlan } from '../../../features/experiments/page/comparison-plan.ts'
-import { planRoute } from '../../../features/experiments/page/links.ts'
-import { planText } from '../../../features/experiments/sweep/plan.ts'
+import { usePage } from '../../../app/page.ts'
+import { lossAtCursor } from '../../../app/playground/controls/loss.ts'
 import type { Pairing } from '../../../model/race/pairing.ts'
 import type { Subject } from '../../../model/race/progress.ts'
 import { useLiveValue } from '../../../model/use-run.ts'
@@ -9,8 +8,9 @@ import { ownClusterOf } from '../../../session/comparison/own-cluster.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { usePage } from '../../page.ts'
-import { lossAtCursor } from '../controls/loss.ts'
+import { planText } from '../sweep/plan.ts'
+import { comparisonPlan } from './comparison-plan.ts'
+import { planRoute } from './links.ts'
 
 interface Props extends RunProps {
   readonly pairing: Pairing
