@@ -1,7 +1,7 @@
 /** Everything that lies over the page: dialogs, notices and the toast. */
 
 import { useEffect } from 'react'
-import { CUSTOM_LESSON } from '../features/course/page/custom/custom-lesson.ts'
+import { CUSTOM_LESSON } from '../features/course/page/playlist/custom-lesson.ts'
 import { useLabRoute } from '../features/lab/page/open-lab.ts'
 import { LogsForm } from '../features/logs/page/logs-dialog.tsx'
 import { TimeQuestionDialog } from '../features/logs/page/time-question.tsx'

@@ -1,4 +1,4 @@
-import { practiceOf } from '../../src/features/course/page/course/outline.ts'
+import { practiceOf } from '../../src/features/course/page/contents/outline.ts'
 import { LESSONS } from '../../src/features/course/registry.ts'
 import { QUESTIONS } from '../../src/features/experiments/page/questions.ts'
 import { showPage, showPractice } from './controls.ts'

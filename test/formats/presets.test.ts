@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readCustomLesson } from '../../src/features/course/page/custom/custom-lesson.ts'
+import { readCustomLesson } from '../../src/features/course/page/playlist/custom-lesson.ts'
 import { describeError } from '../../src/formats/describe-error.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
-import { readCustomLesson } from '../../src/features/course/page/custom/custom-lesson.ts'
+import { readCustomLesson } from '../../src/features/course/page/playlist/custom-lesson.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'

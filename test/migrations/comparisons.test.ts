@@ -1,7 +1,7 @@
 /** The first format of a comparison keeps its meaning, wherever it was stored. */
 import { expect, test } from 'vitest'
-import { readCustomLessonFragment } from '../../src/features/course/page/custom/custom-lesson.ts'
-import { showMoment } from '../../src/features/course/page/custom/stops.ts'
+import { readCustomLessonFragment } from '../../src/features/course/page/playlist/custom-lesson.ts'
+import { showMoment } from '../../src/features/course/page/playlist/stops.ts'
 import { readComparison } from '../../src/session/comparison/comparison.ts'
 import { readFragment, writeLink } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'

@@ -1,12 +1,12 @@
 /** What edition 8 stored keeps its timeouts. The JSON file was written by 1.11.0 and must not be regenerated. */
 
 import { expect, test } from 'vitest'
-import { answersName } from '../../src/features/course/page/course/answered.ts'
+import { answersName } from '../../src/features/course/page/contents/answered.ts'
 import {
   customLessonFragment,
   readCustomLessonFragment,
-} from '../../src/features/course/page/custom/custom-lesson.ts'
-import { lessonFileFragment } from '../../src/features/course/page/custom/lesson-address.ts'
+} from '../../src/features/course/page/playlist/custom-lesson.ts'
+import { lessonFileFragment } from '../../src/features/course/page/playlist/lesson-address.ts'
 import { planOfDraft, withAxis } from '../../src/features/experiments/page/plan-draft.ts'
 import { sweepTable } from '../../src/features/experiments/sweep/table.ts'
 import { comparisonScenario, readComparison } from '../../src/session/comparison/comparison.ts'

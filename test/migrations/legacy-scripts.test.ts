@@ -1,11 +1,11 @@
 /** A script that edition 8 stored keeps its dialect. The JSON file was written by 1.11.0 and must not be regenerated. */
 import { expect, test } from 'vitest'
 import { followNode } from '../../src/analysis/follow.ts'
-import { answersName } from '../../src/features/course/page/course/answered.ts'
+import { answersName } from '../../src/features/course/page/contents/answered.ts'
 import {
   customLessonFragment,
   readCustomLessonFragment,
-} from '../../src/features/course/page/custom/custom-lesson.ts'
+} from '../../src/features/course/page/playlist/custom-lesson.ts'
 import { sweepTable } from '../../src/features/experiments/sweep/table.ts'
 import { loadSubmission } from '../../src/features/lab/cli/submission.ts'
 import { simulate } from '../../src/index.ts'

@@ -1,6 +1,6 @@
 /** Comparisons that 1.8.0 stored open with both of the digests that they had then, or say why not, and start nothing. */
 import { expect, test } from 'vitest'
-import { showMoment } from '../../src/features/course/page/custom/stops.ts'
+import { showMoment } from '../../src/features/course/page/playlist/stops.ts'
 import { readFile } from '../../src/formats/reader.ts'
 import { defaultScenario } from '../../src/session/default-scenario.ts'
 import { readFragment } from '../../src/session/share/link.ts'

@@ -9,7 +9,7 @@ import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
 import {
   readCustomLesson,
   readCustomLessonFragment,
-} from '../../src/features/course/page/custom/custom-lesson.ts'
+} from '../../src/features/course/page/playlist/custom-lesson.ts'
 import { readStoredResults } from '../../src/features/experiments/page/measurement.ts'
 import { sweepRows } from '../../src/features/experiments/sweep/table.ts'
 import { createSimulation, simulate } from '../../src/index.ts'

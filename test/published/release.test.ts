@@ -12,7 +12,7 @@ import {
   customLessonFragment,
   readCustomLesson,
   readCustomLessonFragment,
-} from '../../src/features/course/page/custom/custom-lesson.ts'
+} from '../../src/features/course/page/playlist/custom-lesson.ts'
 import { completedLessons } from '../../src/features/course/page/progress.ts'
 import { readStoredResults } from '../../src/features/experiments/page/measurement.ts'
 import { simulate } from '../../src/index.ts'

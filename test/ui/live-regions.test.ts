@@ -7,7 +7,7 @@ const BARE_STATUS = /<output\b|<(p|span)\b[^>]*role="status"/
 
 /** Their text passes, so nobody goes back to read it. */
 const PASSING = [
-  'src/features/course/page/custom/playlist-editor.tsx',
+  'src/features/course/page/playlist/playlist-editor.tsx',
   'src/features/course/page/question-card.tsx',
   'src/features/logs/page/logs-dialog.tsx',
   'src/app/playground/transport/transport.tsx',

@@ -1,6 +1,6 @@
 /** The page's keyboard shortcuts. */
 
-import { addMoment } from '../../features/course/page/custom/add-moment.ts'
+import { addMoment } from '../../features/course/page/playlist/add-moment.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { peek, type Run, type Session } from '../../session/session.ts'
 import { isTruthHidden, observerOf } from '../../session/view-as.ts'

@@ -43,7 +43,7 @@ const OriginalPanel = lazy(async () => (await import('./original-panel.tsx')).Or
 })
 const ComparisonPanel = lazy(async () => (await import('./comparison/comparison-panel.tsx')).ComparisonPanel)
 export const PlaylistEditor = lazy(
-  async () => (await import('../../features/course/page/custom/playlist-editor.tsx')).PlaylistEditor,
+  async () => (await import('../../features/course/page/playlist/playlist-editor.tsx')).PlaylistEditor,
 )
 
 export function RunPanel({ run, isExpanded = false }: RunProps & { readonly isExpanded?: boolean }) {

@@ -9,7 +9,7 @@ import {
   practiceOf,
   suggestNext,
   titleOf,
-} from '../../../src/features/course/page/course/outline.ts'
+} from '../../../src/features/course/page/contents/outline.ts'
 import { LAB, LECTURE, loadLecture, minutesOf, PLANS } from '../../../src/features/course/plans.ts'
 import { CHAPTERS, LESSONS } from '../../../src/features/course/registry.ts'
 import { TASKS } from '../../../src/features/course/tasks.ts'

@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { repairUrl } from '../../../src/app/browser/forwarded-url.ts'
 import { readRoute } from '../../../src/app/route.ts'
-import { readCustomLessonFragment } from '../../../src/features/course/page/custom/custom-lesson.ts'
+import { readCustomLessonFragment } from '../../../src/features/course/page/playlist/custom-lesson.ts'
 import { readPlan } from '../../../src/features/experiments/sweep/plan.ts'
 import { simulate } from '../../../src/index.ts'
 import {

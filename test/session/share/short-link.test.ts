@@ -1,11 +1,11 @@
 import { deflateSync, inflateSync } from 'node:zlib'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { answersName } from '../../../src/features/course/page/course/answered.ts'
+import { answersName } from '../../../src/features/course/page/contents/answered.ts'
 import {
   customLessonFragment,
   readCustomLessonFragment,
-} from '../../../src/features/course/page/custom/custom-lesson.ts'
+} from '../../../src/features/course/page/playlist/custom-lesson.ts'
 import { holdsScript, loadSubmission } from '../../../src/features/lab/cli/submission.ts'
 import { simulate } from '../../../src/index.ts'
 import { deflate, inflate } from '../../../src/session/share/deflate.ts'

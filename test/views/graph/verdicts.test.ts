@@ -1,7 +1,7 @@
 /** What the graph says about a failure without its caption or legend. */
 import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
-import { captureMoment } from '../../../src/features/course/page/custom/stops.ts'
+import { captureMoment } from '../../../src/features/course/page/playlist/stops.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'

@@ -5,7 +5,7 @@ import {
   customLessonLink,
   type LessonJson,
   readCustomLessonFragment,
-} from '../../../features/course/page/custom/custom-lesson.ts'
+} from '../../../features/course/page/playlist/custom-lesson.ts'
 import { measurementOf } from '../../../features/experiments/page/measurement.ts'
 import { ResultDownloads } from '../../../features/experiments/page/result-downloads.tsx'
 import { UnrunEditsNote } from '../../../features/lab/page/script-files.tsx'

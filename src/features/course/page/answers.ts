@@ -15,7 +15,7 @@ import {
   type StoredAnswer,
   type StoredWork,
   versionOf,
-} from './course/answered.ts'
+} from './contents/answered.ts'
 
 interface TitledLesson {
   readonly title: string

@@ -23,7 +23,7 @@ import {
   recordPractice,
   recordSubmission,
   storedWork,
-} from './course/answered.ts'
+} from './contents/answered.ts'
 import { readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { isPlaylist, type LessonState, parseScenario, phasesOf } from './lesson-state.ts'

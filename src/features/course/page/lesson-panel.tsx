@@ -22,15 +22,21 @@ import type { LessonText, LessonTranslations } from '../lesson-text.ts'
 import { LECTURE, loadLecture } from '../plans.ts'
 import { LESSONS } from '../registry.ts'
 import { formatAnswers } from './answers.ts'
-import { type AnswerSheet, answersName, recordAnswer, storedAnswers, storedWork } from './course/answered.ts'
-import { titleOf } from './course/outline.ts'
-import { CUSTOM_LESSON, type LessonJson, readCustomLessonFragment } from './custom/custom-lesson.ts'
-import { editLesson } from './custom/playlist.ts'
+import {
+  type AnswerSheet,
+  answersName,
+  recordAnswer,
+  storedAnswers,
+  storedWork,
+} from './contents/answered.ts'
+import { titleOf } from './contents/outline.ts'
 import { LessonCard } from './lesson-card.tsx'
 import { type LessonSession, startLesson } from './lesson-session.ts'
 import { isPlaylist, type LessonState } from './lesson-state.ts'
 import { NextSteps } from './next-steps.tsx'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
+import { CUSTOM_LESSON, type LessonJson, readCustomLessonFragment } from './playlist/custom-lesson.ts'
+import { editLesson } from './playlist/playlist.ts'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
 
 // Like a lesson, these come with their text in every language, so they are fetched only when opened.

@@ -5,7 +5,7 @@ import './next-steps.css'
 import type { ReactNode } from 'react'
 import { usePage } from '../../../app/page.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { suggestNext, titleOf } from './course/outline.ts'
+import { suggestNext, titleOf } from './contents/outline.ts'
 import { completedLessons } from './progress.ts'
 
 interface Props {

@@ -5,8 +5,8 @@ import { TOO_LONG_FOR_ADDRESS } from '../../../app/playground/share/file-limits.
 import type { ContentOf } from '../../../formats/reader.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { ok, type Result } from '../../../sim/core/result.ts'
-import { CUSTOM_LESSON } from './custom/custom-lesson.ts'
-import { lessonFileFragment } from './custom/lesson-address.ts'
+import { CUSTOM_LESSON } from './playlist/custom-lesson.ts'
+import { lessonFileFragment } from './playlist/lesson-address.ts'
 
 export function openLesson(page: Page, content: ContentOf<'lesson'>): Result<unknown> {
   const fragment = lessonFileFragment(content)

@@ -6,8 +6,8 @@ import { useMessages } from '../../../ui/messages.ts'
 import type { Practice } from '../lesson.ts'
 import { isAccepted, type Mark, markAnswer } from '../practice.ts'
 import { describePractice } from './answers.ts'
-import type { PracticeResult } from './course/answered.ts'
-import type { AnsweredVersion } from './course/practice-versions.ts'
+import type { PracticeResult } from './contents/answered.ts'
+import type { AnsweredVersion } from './contents/practice-versions.ts'
 import { parseScenario } from './lesson-state.ts'
 
 /**

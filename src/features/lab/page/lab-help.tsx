@@ -3,7 +3,7 @@
 import { RouteLink } from '../../../app/route-link.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
-import { titleOf } from '../../course/page/course/outline.ts'
+import { titleOf } from '../../course/page/contents/outline.ts'
 import type { LabTest } from '../grading/test-names.ts'
 
 const LESSONS: Readonly<Record<LabTest, readonly string[]>> = {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { lesson as noticing } from '../../../../src/features/course/lessons/failure-detection/lesson.ts'
 import { lesson as rumour } from '../../../../src/features/course/lessons/rumour-spreading/lesson.ts'
-import { readCustomLesson } from '../../../../src/features/course/page/custom/custom-lesson.ts'
 import { startLesson } from '../../../../src/features/course/page/lesson-session.ts'
+import { readCustomLesson } from '../../../../src/features/course/page/playlist/custom-lesson.ts'
 import { LESSONS } from '../../../../src/features/course/registry.ts'
 import {
   comparisonScenario,

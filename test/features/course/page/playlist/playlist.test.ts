@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import { MAX_QUESTIONS, type QuestionJson } from '../../../../../src/features/course/lesson-file.ts'
-import { readCustomLesson } from '../../../../../src/features/course/page/custom/custom-lesson.ts'
+import { startLesson } from '../../../../../src/features/course/page/lesson-session.ts'
+import { readCustomLesson } from '../../../../../src/features/course/page/playlist/custom-lesson.ts'
 import {
   createPlaylistStore,
   MAX_UNDO_STEPS,
   PLAYLIST_KEY,
   REPLACED_KEY,
-} from '../../../../../src/features/course/page/custom/playlist-store.ts'
+} from '../../../../../src/features/course/page/playlist/playlist-store.ts'
 import {
   captureMoment,
   completeStop,
   showMoment,
-} from '../../../../../src/features/course/page/custom/stops.ts'
-import { playlistToLesson } from '../../../../../src/features/course/page/custom/stored-playlist.ts'
-import { startLesson } from '../../../../../src/features/course/page/lesson-session.ts'
+} from '../../../../../src/features/course/page/playlist/stops.ts'
+import { playlistToLesson } from '../../../../../src/features/course/page/playlist/stored-playlist.ts'
 import type { Run } from '../../../../../src/session/session.ts'
 import { writeLink } from '../../../../../src/session/share/link.ts'
 import { RULES_EDITION } from '../../../../../src/sim/core/records/digest.ts'

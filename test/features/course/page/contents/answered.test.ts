@@ -9,7 +9,7 @@ import {
   recordSubmission,
   storedAnswers,
   storedWork,
-} from '../../../../../src/features/course/page/course/answered.ts'
+} from '../../../../../src/features/course/page/contents/answered.ts'
 import type { LessonState } from '../../../../../src/features/course/page/lesson-state.ts'
 import { LESSONS } from '../../../../../src/features/course/registry.ts'
 import { en as t } from '../../../../../src/locales/en.ts'

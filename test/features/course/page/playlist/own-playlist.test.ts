@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { ownPlaylist } from '../../../../../src/features/course/page/custom/playlist.ts'
-import { PLAYLIST_KEY } from '../../../../../src/features/course/page/custom/playlist-store.ts'
+import { ownPlaylist } from '../../../../../src/features/course/page/playlist/playlist.ts'
+import { PLAYLIST_KEY } from '../../../../../src/features/course/page/playlist/playlist-store.ts'
 import { saveDraft } from '../../../../../src/session/storage/drafts.ts'
 import { storageChanges } from '../../../../../src/session/storage/storage.ts'
 import { openPage } from '../../../../support/page.ts'

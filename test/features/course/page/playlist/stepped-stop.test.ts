@@ -1,8 +1,12 @@
 /** A stop that was added at a step opens on that step. */
 import { expect, test } from 'vitest'
-import { readCustomLesson } from '../../../../../src/features/course/page/custom/custom-lesson.ts'
-import { captureMoment, showMoment, withRange } from '../../../../../src/features/course/page/custom/stops.ts'
 import { startLesson } from '../../../../../src/features/course/page/lesson-session.ts'
+import { readCustomLesson } from '../../../../../src/features/course/page/playlist/custom-lesson.ts'
+import {
+  captureMoment,
+  showMoment,
+  withRange,
+} from '../../../../../src/features/course/page/playlist/stops.ts'
 import { en } from '../../../../../src/locales/en.ts'
 import { readCluster } from '../../../../../src/model/read.ts'
 import { RULES_EDITION } from '../../../../../src/sim/core/records/digest.ts'

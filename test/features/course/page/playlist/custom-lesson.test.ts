@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import {
   type LessonJson,
   readCustomLesson,
-} from '../../../../../src/features/course/page/custom/custom-lesson.ts'
+} from '../../../../../src/features/course/page/playlist/custom-lesson.ts'
 import { loadMessages } from '../../../../../src/locales/index.ts'
 import { createRng, type Rng } from '../../../../../src/sim/core/math/rng.ts'
 import { PAGE_REGISTRY } from '../../../../../src/sim/engine/browser-registry.ts'

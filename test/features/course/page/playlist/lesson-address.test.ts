@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { answersName } from '../../../../../src/features/course/page/course/answered.ts'
+import { answersName } from '../../../../../src/features/course/page/contents/answered.ts'
 import {
   customLessonFragment,
   readCustomLesson,
-} from '../../../../../src/features/course/page/custom/custom-lesson.ts'
-import { lessonFileFragment } from '../../../../../src/features/course/page/custom/lesson-address.ts'
+} from '../../../../../src/features/course/page/playlist/custom-lesson.ts'
+import { lessonFileFragment } from '../../../../../src/features/course/page/playlist/lesson-address.ts'
 import { RULES_EDITION } from '../../../../../src/sim/core/records/digest.ts'
 import { LOCAL_REGISTRY } from '../../../../../src/sim/engine/registry.ts'
 import { contentOf } from '../../../../support/files.ts'
