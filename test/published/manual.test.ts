@@ -89,13 +89,13 @@ test('the keys of run', async () => {
 })
 
 const LOGS = [
-  'interop/incidents/recorded/redis-crash-5.log',
-  'interop/logs/readers/two-digit-year.log',
-  'interop/logs/samples/consul-json-kubectl.log',
-  'interop/logs/outages/two-outages.log',
-  'cli/commands/public-reports/reconnect.log',
-  'cli/commands/recorded-facts/reaped.log',
-  'interop/incidents/recorded/redis-partition-5.log',
+  'features/logs/incidents/recorded/redis-crash-5.log',
+  'features/logs/readers/two-digit-year.log',
+  'features/logs/samples/consul-json-kubectl.log',
+  'features/logs/outages/two-outages.log',
+  'features/logs/cli/public-reports/reconnect.log',
+  'features/logs/cli/recorded-facts/reaped.log',
+  'features/logs/incidents/recorded/redis-partition-5.log',
 ]
 
 test('the keys of logs', async () => {

@@ -7,10 +7,10 @@ const BARE_STATUS = /<output\b|<(p|span)\b[^>]*role="status"/
 
 /** Their text passes, so nobody goes back to read it. */
 const PASSING = [
+  'src/app/playground/transport/transport.tsx',
   'src/features/course/page/playlist/playlist-editor.tsx',
   'src/features/course/page/question-card.tsx',
   'src/features/logs/page/logs-dialog.tsx',
-  'src/app/playground/transport/transport.tsx',
   'src/ui/controls/copy-button.tsx',
   'src/ui/overlays/dialog.tsx',
   'src/views/timeline/lane-bar.tsx',

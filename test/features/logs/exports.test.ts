@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { buildIncident } from '../../../src/features/logs/incident.ts'
-import { isLogFile, isLogText } from '../../../src/features/logs/page/log-request.ts'
+import { isLogFile } from '../../../src/features/logs/page/log-file.ts'
+import { isLogText } from '../../../src/features/logs/page/log-request.ts'
 import { slowTest } from '../../support/cases.ts'
 import { logsOf } from './support.ts'
 
