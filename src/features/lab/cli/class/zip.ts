@@ -55,10 +55,8 @@ export async function readZip(bytes: Uint8Array): Promise<ZipEntry[]> {
 
 function zipEntryOf(entry: Entry): ZipEntry {
   const hasLegacyName = !isUtf8(entry.rawFilename) && !entry.extraFieldUnicodePath?.valid
-  // Some tools on Windows write backslashes. In GBK and Shift JIS, that byte may also be the second half of a character.
-  const separator = hasLegacyName ? /(?<=\p{ASCII})\\/gu : /\\/g
   // macOS stores accents as characters of their own.
-  const name = entry.filename.replace(separator, '/').normalize()
+  const name = withForwardSlashes(entry.filename, hasLegacyName).normalize()
   return {
     // A file that its attributes call a folder must not vanish.
     name: entry.directory && entry.uncompressedSize === 0 ? name.replace(/\/?$/, '/') : name,
@@ -66,6 +64,16 @@ function zipEntryOf(entry: Entry): ZipEntry {
     size: entry.uncompressedSize,
     read: async () => new Uint8Array(entry.directory ? refuse() : await entry.arrayBuffer().catch(refuse)),
   }
+}
+
+/**
+ * Some tools on Windows write backslashes. In GBK and Shift JIS, that byte may also be the second half of a character.
+ * So it stays where it would complete one, unless an ASCII word or the end follows, as in `José\gossip.js`.
+ */
+function withForwardSlashes(name: string, isLegacy: boolean): string {
+  if (!isLegacy) return name.replaceAll('\\', '/')
+  if (name.includes('/')) return name
+  return name.replace(/(\P{ASCII}(?:[^\\]|\\(?!\w|$)))|\\/gu, (_, character?: string) => character ?? '/')
 }
 
 function refuse(error?: Error): never {

@@ -85,6 +85,9 @@ test('a changed byte never gives other contents, or an unexplained error', async
 test.each([
   ['UTF-8 from macOS', 'Zoe\xcc\x88/a.js', 'Zoë/a.js', false],
   ['code page 437', 'M\x81ller Pe\xa4a\\a.js', 'Müller Peña/a.js', true],
+  ['code page 850, whose folder ends in an accent,', 'Jos\x82\\a.js', 'José/a.js', true],
+  ['GBK, with backslashes,', '\xd5\xc5\xc8\xfd\\\xd7\xf7.js', '╒┼╚²/╫≈.js', true],
+  ['Shift JIS, with forward slashes,', 'ada/\x95\\1.js', 'ada/ò\\1.js', true],
   ['Shift JIS that ends in the byte of a backslash', 'ada\\\x95\\.js', 'ada/ò\\.js', true],
 ])('an unflagged name in %s is read', async (_, bytes, name, hasLegacyName) => {
   expect(await readZip(withRawNames({ [bytes]: '' }))).toMatchObject([{ name, hasLegacyName }])
