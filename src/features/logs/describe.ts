@@ -214,6 +214,8 @@ export function describeRefusal(refusal: LogRefusal, { logFindings }: Messages):
       return errors[refusal.code](refusal.maximum)
     case 'line-too-long':
       return errors[refusal.code](refusal.file, refusal.maximum)
+    case 'garbled-name':
+      return errors[refusal.code](refusal.file, refusal.line)
     case 'no-times':
       return errors[refusal.code](refusal.lines)
     case 'no-events': {

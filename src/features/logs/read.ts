@@ -143,6 +143,9 @@ export async function readLogs(
       const line = { file: name, number, text: storedLine(text) }
       for (const statement of statements) {
         const { label = heading, self, subject, accuser, alias, pid, system } = statement
+        // Every byte of a code page reads as U+FFFD, so different members could get the same name.
+        if ([self, subject, accuser].some((member) => member?.includes('\ufffd')))
+          throw new LogError({ code: 'garbled-name', file: name, line: number })
         const names = {
           label: intern(label),
           self: intern(self),

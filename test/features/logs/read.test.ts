@@ -482,6 +482,16 @@ describe('refusals', () => {
     expect((await refusalOf(bytes, limits)).code).toBe(code)
   })
 
+  test('members whose names are in a code page are not taken for one', async () => {
+    const text = [GO, GO.replace('elm', 'café'), GO.replace('elm', 'cafè')].join('\n')
+    expect(await refusalOf(Buffer.from(text, 'latin1'))).toEqual({
+      code: 'garbled-name',
+      file: 'a.log',
+      line: 2,
+    })
+    expect(await refusalOf(text)).toBeUndefined()
+  })
+
   test('logs at the limits are read', async () => {
     expect(await refusalOf(many, { members: 20, events: 20, bytes: many.length })).toBeUndefined()
   })

@@ -297,6 +297,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `The logs have more than ${number(maximum)} membership events. Cut them down to the time of the incident.`,
         'line-too-long': (file: string, maximum: number) =>
           `${file} has a line of more than ${number(maximum)} characters. A log needs one entry per line.`,
+        'garbled-name': (file: string, line: number) =>
+          `A member’s name in line ${line} of ${file} is not in UTF-8. Open the file in an editor, and save it as UTF-8.`,
         'not-text': (file: string) => `${file} is not text. Export a binary journal with journalctl first.`,
         archive: (file: string) =>
           `${file} is an archive. Unpack it first: only plain and gzipped logs can be read.`,

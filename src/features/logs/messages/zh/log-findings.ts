@@ -206,6 +206,8 @@ export const zhLogFindings = (format: Format): Messages => {
           `日志中的成员事件超过 ${number(maximum)} 条。请只保留故障前后的部分。`,
         'line-too-long': (file, maximum) =>
           `${file} 中有一行超过 ${number(maximum)} 个字符。日志应当每行一条记录。`,
+        'garbled-name': (file, line) =>
+          `${file} 第 ${line} 行的成员名不是 UTF-8 编码。请用编辑器打开文件，另存为 UTF-8。`,
         'not-text': (file) => `${file} 不是文本。二进制的 journal 请先用 journalctl 导出。`,
         archive: (file) => `${file} 是压缩包，请先解压。只能读取纯文本或 gzip 格式的日志。`,
         'damaged-gzip': (file) => `${file} 是损坏或不完整的 gzip 文件。可以先用 gunzip 解出完好的部分。`,
