@@ -152,6 +152,12 @@ function zipFolder(place: Place, entries: readonly RelativeEntry[], depth: numbe
   return { ...place, children: sorted(children) }
 }
 
+/** Returns the node and those below it whose names are in a code page. */
+export function legacyNamesIn(node: TreeNode): TreeNode[] {
+  const below = isFolderNode(node) ? visibleChildren(node).flatMap(legacyNamesIn) : []
+  return node.hasLegacyName ? [node, ...below] : below
+}
+
 export function describeSize(bytes: number): string {
   return `${(bytes / MEGABYTE).toLocaleString('en')} MB`
 }

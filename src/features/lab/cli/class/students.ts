@@ -10,7 +10,7 @@ import { hasScriptName } from '../../script-file.ts'
 import { holdsScript, PROTOCOL_NAMES, type Submission, submissionOf } from '../submission.ts'
 import { attemptsAmong, personalNamesIn, rivalsAmong } from './authors.ts'
 import { withoutNeedlessExtras } from './extras.ts'
-import { isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
+import { isContainer, isFolderNode, legacyNamesIn, type TreeNode, treeAt } from './file-tree.ts'
 import { genericWordIn } from './generic-name.ts'
 import { cannotBeOpened, type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
 import { filterInTurn, mapInTurn } from './in-turn.ts'
@@ -75,10 +75,10 @@ export async function findStudents(args: readonly string[], context: Context): P
   const roots = await rootsOf(args)
   const found = await withoutUnpackedCopies(await itemsOfArguments(roots, onNote), onNote)
   const items = await withoutNeedlessExtras(found, roots)
-  const legacy = items.find((item) => rowOwnerOf(item) && item.node.hasLegacyName)
+  const legacy = items.filter(rowOwnerOf).flatMap(({ node }) => legacyNamesIn(node))[0]
   if (legacy)
     onNote(
-      `Names that are not in UTF-8, such as ${legacy.node.path}, may be shown wrongly. The work is graded all the same. To correct them, unpack the work on the computer that zipped it, and grade that folder.`,
+      `Names that are not in UTF-8, such as ${legacy.path}, may be shown wrongly. They may then not match a row or be recognised as late work. To correct them, unpack the work on the computer that zipped it, and grade that folder.`,
     )
   const handIns = new Map<string, HandIn>()
   for (const [position, item] of items.entries()) {

@@ -35,6 +35,15 @@ test.each(['NAME.js', 'NAME/g.js', 'NAME\\g.js', 'class/NAME/NAME.js'])(
   },
 )
 
+test('the note also comes for such names inside a row’s folder', async () => {
+  const files = {
+    [`A/${NAMES[0]}.js`]: scriptOf(0),
+    [`A/${NAMES[1]}.js`]: scriptOf(1),
+    'bob.js': scriptOf(2),
+  }
+  expect((await findInZip(files)).notes).toContain('Names that are not in UTF-8')
+})
+
 test.runIf(process.platform === 'linux')('so does each student of an unpacked one', async () => {
   const folder = folderWith({})
   for (const [index, name] of NAMES.entries())
