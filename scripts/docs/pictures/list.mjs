@@ -95,7 +95,7 @@ export const PICTURES = {
     size: [900, 640],
   },
   'false-positive': {
-    shows: 'n0 is running, but 1 node wrongly presumes it dead',
+    shows: 'n0 and 10 other nodes are wrongly presumed dead',
     run: {
       scenario: { ...twelveNodes(1000), actions: [{ at: 0, kind: 'loss', percent: 30 }] },
       tick: 200,
