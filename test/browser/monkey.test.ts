@@ -58,10 +58,12 @@ async function leaveLesson(page: Page): Promise<void> {
   await whereabouts(page)
 }
 
-/** Closes any dialog or menu and pauses the run. */
+/** Closes any dialog or menu, ends View as, whose row replaces the usual tools, and pauses the run. */
 async function calm(page: Page): Promise<void> {
   for (let i = 0; i < 4; i++) await page.keyboard.press('Escape')
   await returnToPlayground(page)
+  const stopViewing = page.locator('.view-as-buttons > .quiet')
+  if (await stopViewing.isVisible()) await stopViewing.click()
   await call(page, 'pause')
 }
 
@@ -179,6 +181,13 @@ for (const lesson of ['rumour', 'incident'])
     await calm(page)
     await expectWorkingControls(page)
   })
+
+test('the controls work again after viewing the run as one node', async ({ page }) => {
+  await openPage(page, `/#run=${btoa('{"scenario":{},"observer":0,"hideTruth":true}')}`)
+  await expect(page.locator('.view-as-bar')).toBeVisible()
+  await calm(page)
+  await expectWorkingControls(page)
+})
 
 /** Steps, plays, pauses and resets the user's own run, and opens the fault dialog and a view. */
 async function expectWorkingControls(page: Page): Promise<void> {
