@@ -256,6 +256,21 @@ test('zooming brings the tables back by wheel, keys and button', async ({ page }
   await expect(graph).toHaveAttribute('data-level', 'card')
 })
 
+test('a pan that outlasts the graph causes no error', async ({ page }) => {
+  await openPage(page)
+  await page.keyboard.press('i')
+  await expect(button(page, 'Show the whole cluster')).toBeVisible()
+  const { x, y, height } = await page.locator('.graph').boundingBox()
+  await page.mouse.move(x + 20, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x + 40, y + height / 2)
+  await page.locator('.navigation > a').first().dispatchEvent('click')
+  await expect(page.locator('.graph')).toBeHidden()
+  // The fixture fails a test whose page throws.
+  await page.mouse.move(x + 80, y + height / 2)
+  await page.mouse.up()
+})
+
 test('the view follows the keyboard when the focus moves twice within a frame', async ({ page }) => {
   await openPage(page, '/')
   await loadTwelveNodes(page)

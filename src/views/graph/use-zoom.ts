@@ -41,7 +41,8 @@ export function useZoom(
       .clickDistance(CLICK_DISTANCE)
       .touchable(true)
       .wheelDelta(wheelDelta)
-      .constrain((transform) => constrained(transform, element()))
+      // A pan can go on after the graph has closed, so this takes the size from d3 and not from the stage.
+      .constrain((transform, [, [width, height]]) => constrained(transform, width, height))
       .filter((event: Event) => isZoomGesture(event, limited().node() as HTMLElement))
       .on('zoom', ({ transform }) => {
         // Zooming in and back out leaves a rounding error, so treat a scale very close to 1 as no zoom.
@@ -128,10 +129,10 @@ function isResized(before: Viewport, now: Viewport): boolean {
   return before.plotArea.width !== now.plotArea.width || before.plotArea.height !== now.plotArea.height
 }
 
-function constrained({ k, x, y }: ZoomTransform, { clientWidth, clientHeight }: HTMLElement): ZoomTransform {
+function constrained({ k, x, y }: ZoomTransform, width: number, height: number): ZoomTransform {
   const past = MAX_OVERSCROLL * Math.min(1, (k - 1) / (ZOOM_STEP - 1))
   const within = (at: number, length: number): number => clamp(at, length * (1 - k) - past, past)
-  return zoomIdentity.translate(within(x, clientWidth), within(y, clientHeight)).scale(k)
+  return zoomIdentity.translate(within(x, width), within(y, height)).scale(k)
 }
 
 /**
