@@ -35,6 +35,20 @@ test('a card has room for its picture before it arrives', async ({ page }) => {
   expect(await frame.boundingBox()).toMatchObject({ width: before?.width, height: before?.height })
 })
 
+test('a click on a picture lands on its card, which stays when the picture arrives', async ({ page }) => {
+  await page.goto('/?page=lessons')
+  const hits = await page
+    .locator(DRAWN)
+    .first()
+    .evaluate((picture) => {
+      picture.scrollIntoView({ block: 'center' })
+      const { x, y, width, height } = picture.getBoundingClientRect()
+      const hit = document.elementFromPoint(x + width / 2, y + height / 2)
+      return [picture.contains(hit), picture.closest('a').contains(hit)]
+    })
+  expect(hits).toEqual([false, true])
+})
+
 test('a picture follows the theme that is chosen in the page', async ({ page }) => {
   await page.goto('/?page=lessons')
   const informed = page.locator('#course-rumour circle[fill="var(--follow)"]').first()
