@@ -199,11 +199,8 @@ async function expectWorkingControls(page: Page): Promise<void> {
   await page.locator('.buttons .big').click()
   await expect.poll(async () => (await call(page, 'state')).playing, 'it plays').toBe(true)
   await expect.poll(async () => (await call(page, 'state')).round).toBeGreaterThan(1)
-  // A race or the guide may have just paused the run, and then the first click plays it again.
-  await expect(async () => {
-    await page.locator('.buttons .big').click()
-    expect((await call(page, 'state')).playing, 'it pauses').toBe(false)
-  }).toPass({ timeout: 20_000 })
+  await page.locator('.buttons .big').click()
+  await expect.poll(async () => (await call(page, 'state')).playing, 'it pauses').toBe(false)
   await page.locator('.buttons button').first().click()
   await expect.poll(async () => (await call(page, 'state')).tick, 'it is reset').toBe(0)
   await page.locator('.break-button').click()
