@@ -129,6 +129,8 @@ export function cleanScenario(
   const edition = ownRules ? readRules(ownRules) : rules
   const code = script && cleanCode(script)
   const declares = script && check(script, readCode(code)).declares
+  if (!declares && matchName(named?.value, [CUSTOM_PROTOCOL]))
+    reject(script ? fieldNamed(script, 'declares') : fieldNamed(field, 'code'), 'missing-key')
   const protocols = declares ? [customDeclarationOf(declares)] : registry.protocols
   const preset = chosen && findPreset(chosen, named ? [findProtocol(named, protocols)] : protocols)
   const protocol = preset?.protocol ?? findProtocol(named, protocols)

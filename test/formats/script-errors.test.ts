@@ -12,6 +12,14 @@ const CRASHING = {
   code: { text: submission('first-crash'), declares: { messages: ['push'] } },
 }
 
+test.each([
+  ['declares', { code: { text: 'let memberList = {}' } }],
+  ['code', {}],
+])('a protocol of one’s own without %s is told that it is missing', async (key, rest) => {
+  const { stderr } = await cli('check -', { stdin: JSON.stringify({ protocol: 'own', ...rest }) })
+  expect(stderr).toContain(`"${key}" is missing`)
+})
+
 test('check refuses a script that does not compile, with its line', async () => {
   expect(await cli('check -', { stdin: JSON.stringify(SYNTAX_ERROR) })).toEqual({
     code: 2,
