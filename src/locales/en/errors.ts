@@ -111,9 +111,9 @@ export const enErrors = (
     'other-digest': () =>
       'This run differs from the original: the digests do not match. It may come from another version of the page.',
     'other-rules': () =>
-      'This run differs from when it was shared, because the rules of its protocol or of a fault were corrected since.',
+      'This run differs from when it was saved or shared, because the rules of its protocol or of a fault were corrected since.',
     'corrected-rules': () =>
-      'This run may differ from when it was shared, because a rule of its protocol was corrected since.',
+      'This run may differ from when it was saved or shared, because a rule of its protocol was corrected since.',
     'silence-too-short': ({ name, neededMs }) =>
       `${label(name)} must be longer than a round and a message together, ${figure(Number(neededMs) / 1000)} s. Otherwise there will be false positives.`,
     'answer-too-late': ({ name, neededMs }) =>

@@ -103,8 +103,8 @@ export const zhErrors = (
       `此链接解压后超过了 ${figure(maximum)} 个字符的上限。请让发送者改发文件。`,
     'link-damaged': () => '链接在传递中被改动，无法读取。请发送者重新发送链接，或改发文件。',
     'other-digest': () => '本次运行与原运行不一致：摘要不匹配。它可能来自其他版本的页面。',
-    'other-rules': () => '本次运行与分享时不同：之后修正了其协议或某种故障的规则。',
-    'corrected-rules': () => '本次运行可能与分享时不同：之后修正了其协议的一条规则。',
+    'other-rules': () => '本次运行与保存或分享时不同：之后修正了其协议或某种故障的规则。',
+    'corrected-rules': () => '本次运行可能与保存或分享时不同：之后修正了其协议的一条规则。',
     'silence-too-short': ({ name, neededMs }) =>
       `${label(name)}必须大于一轮与一次消息传输的时间之和（${figure(Number(neededMs) / 1000)} 秒），否则会出现误报。`,
     'answer-too-late': ({ name, neededMs }) =>
