@@ -254,7 +254,7 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   lossy: {
-    goal: 'The network has begun to lose 20% of all messages. Find settings with which the cluster gets through 25 seconds without a false positive. The timeout may be at most 5 seconds.',
+    goal: 'Find settings with which the cluster gets through 25 seconds without a false positive, while the network loses 20% of all messages. The timeout may be at most 5 seconds.',
     hint: 'A false positive needs every path of a new timestamp to fail. What gives it more paths, or more time?',
     solution: 'Raise the fanout to 2, or the timeout to 5 seconds. Each has its price.',
     why: {
