@@ -114,6 +114,7 @@ function wayOut(doubt: TimeDoubt, { shortest }: HostNames): string[] {
       return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
     case 'clock':
     case 'unanswered':
+    case 'return':
     case 'late-start': {
       const { kind, behind, ahead, gapMs } = doubt
       // A reaction before its accusation gives only a minimum.

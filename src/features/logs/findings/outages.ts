@@ -80,12 +80,22 @@ interface Rules {
   impliesReturn(step: Indexed): boolean
   /** Whether a line repeats its observer's earlier one too late to be about the same failure. */
   isRepeat(observer: number, afterMs: number): boolean
+  /**
+   * Whether the observer's log would show a return at this time: it goes on, and has joins. Loki logs none, and people
+   * filter logs.
+   */
+  wouldLogReturn(observer: number, timeMs: number): boolean
+  /** Whether the line is its observer's first about the member since the observer started. */
+  isIntroduction(step: Indexed): boolean
   startsOf(member: number): readonly Indexed[]
 }
 
 function rulesOf({ system, members }: Incident, events: readonly Indexed[]): Rules {
   const { family } = LOG_SYSTEMS[system]
   const starts = groupBy(events.filter(isStart), memberOf)
+  const introductions = family === 'memberlist' ? introductionsIn(events) : undefined
+  const joins = events.filter(({ kind, detail }) => kind === 'live' && detail !== 'restated')
+  const loggingJoins = new Set(joins.map(({ observer }) => observer))
   const isLoggedOnce = ({ kind, detail }: Indexed): boolean =>
     kind === 'dead' && detail !== 'restated' && detail !== 'already-dead' && family !== 'akka'
   return {
@@ -105,8 +115,24 @@ function rulesOf({ system, members }: Incident, events: readonly Indexed[]): Rul
     impliesReturn: (step) => family === 'memberlist' && (step.kind === 'suspect' || isLoggedOnce(step)),
     // An observer that stands for several hosts logs one failure once for each of them.
     isRepeat: (observer, afterMs) => afterMs > (members[observer]?.merged ? TOGETHER_MS : MIN_REPEAT_MS),
+    wouldLogReturn: (observer, timeMs) =>
+      loggingJoins.has(observer) && (members[observer]?.logEndMs ?? -Infinity) - timeMs > MIN_REPEAT_MS,
+    isIntroduction: (step) => introductions?.has(step) ?? false,
     startsOf: (member) => starts.get(member) ?? [],
   }
+}
+
+function introductionsIn(events: readonly Indexed[]): Set<Indexed> {
+  const introductions = new Set<Indexed>()
+  const knownBy = new Map<number, Set<number>>()
+  for (const step of events) {
+    if (isStart(step) && memberOf(step) === step.observer)
+      knownBy.set(step.observer, new Set([step.observer]))
+    const known = knownBy.get(step.observer)
+    if (known && !known.has(memberOf(step))) introductions.add(step)
+    known?.add(memberOf(step))
+  }
+  return introductions
 }
 
 const isRecovery = ({ kind }: Indexed): boolean => kind === 'live' || kind === 'started'
@@ -197,11 +223,18 @@ function cutIntoOutages(timeline: readonly Indexed[], rules: Rules): Draft[] {
     if (rules.isVerdict(step)) draft.verdicts.set(step.observer, step.timeMs)
     if (rules.isLeaveLoggedOnce(step)) draft.leaves.set(step.observer, step.timeMs)
     if (retraction) draft.retractions.set(step.observer, retraction)
-    // A refutation does not end the outage if some observer logs the member's return later. That line ends it instead.
-    if (draft.retractions.size > 0 && draft.end && rules.isRefutation(draft.end)) draft.end = undefined
-    if (draft.retractions.size === 0 && rules.isRefutation(step)) draft.end ??= step
+    if (rules.isRefutation(step)) draft.end ??= step
+    if (draft.end && rules.isRefutation(draft.end) && outlasts(draft, draft.end, rules)) draft.end = undefined
   }
   return drafts
+}
+
+/** A refutation does not end an outage if some observer logs the member's return later, or plainly never heard it. */
+function outlasts({ retractions, verdicts }: Draft, refutation: Indexed, rules: Rules): boolean {
+  return (
+    retractions.size > 0 ||
+    [...verdicts.keys()].some((observer) => rules.wouldLogReturn(observer, refutation.timeMs))
+  )
 }
 
 /** Maps each verdict to the line in which its observer sees the member back, unless the observer restarted in between. */
@@ -228,8 +261,10 @@ function isEndedBy(draft: Draft, recovery: Indexed, rules: Rules): boolean {
   if (draft.retractions.size > 0) return draft.retractions.has(observer)
   if (draft.verdicts.size > 0 || draft.isPlanned) return true
   // A starting observer, or a new Consul leader, logs a join for every member, even a suspect one. That is no recovery.
+  // An observer that missed the gossip logs that join much later.
   const isNewcomer =
-    !isStart(recovery) && firstBetween(rules.startsOf(observer), timeMs - RESTART_LAG_MS, timeMs)
+    rules.isIntroduction(recovery) ||
+    (!isStart(recovery) && firstBetween(rules.startsOf(observer), timeMs - RESTART_LAG_MS, timeMs))
   return !isNewcomer && recovery.detail !== 'restated' && quietMs(draft, recovery) <= EPISODE_GAP_MS
 }
 
@@ -285,7 +320,9 @@ function isLate(draft: Draft, step: Indexed, retraction: Indexed | undefined, ru
   if (rules.isRefutation(step) && lacksRefutation(draft, step, rules))
     return step.timeMs - end.timeMs <= TOGETHER_MS
   const lagMs = draft.isPlanned || (start && !isVerdict) ? RESTART_LAG_MS : PROBE_LAG_MS
-  return step.timeMs - end.timeMs <= lagMs
+  // If the member had to refute twice, a probe may have been under way at the second time too.
+  const lastRefutation = step.kind === 'suspect' ? draft.steps.findLast(rules.isRefutation) : undefined
+  return step.timeMs - Math.max(end.timeMs, lastRefutation?.timeMs ?? -Infinity) <= lagMs
 }
 
 /** Whether an outage has a line from the accuser that a refutation names, but neither a refutation nor a start. */

@@ -53,6 +53,7 @@ function choicesFor(doubt: TimeDoubt, { logs, logFindings }: Messages): Choices 
     }
     case 'clock':
     case 'unanswered':
+    case 'return':
     case 'late-start': {
       const { behind, ahead, gapMs } = doubt
       const offset = (host: string, ms: number): Corrections => ({ offsetsMs: new Map([[host, ms]]) })

@@ -1,5 +1,5 @@
 /** Finds the signs that hosts' clocks differ, where the number or the length of the outages depends on it. */
-import { groupBy } from '../../../sim/core/lists.ts'
+import { groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent, LogLine } from '../../../sim/trace/incident.ts'
 import { EPISODE_GAP_MS, MIN_REPEAT_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
 import { type Outage, outagesOf } from '../findings/outages.ts'
@@ -17,9 +17,9 @@ interface Clock {
 interface Gap {
   /**
    * A reaction comes before its accusation (`clock`), a suspicion without an outcome is far from the nearest refutation
-   * (`unanswered`), or a member starts long after a peer has logged its join (`late-start`).
+   * (`unanswered`), so is a return (`return`), or a member starts long after a peer has logged its join (`late-start`).
    */
-  readonly kind: 'clock' | 'unanswered' | 'late-start'
+  readonly kind: 'clock' | 'unanswered' | 'return' | 'late-start'
   readonly behind: Clock
   readonly ahead: Clock
   readonly gapMs: number
@@ -42,6 +42,8 @@ export interface Reading {
 
 /** Bounds the work. The largest inversions come first. */
 const MAX_INVERSIONS = 50
+/** A smaller difference between clocks is not worth a question. Many logs do not even show it. */
+const MIN_GAP_MS = 1000
 
 export function clockDoubtOf(reading: Reading, corrections: Corrections): ClockDoubt | undefined {
   // An offset of 0 is the answer that the clocks are right.
@@ -50,7 +52,8 @@ export function clockDoubtOf(reading: Reading, corrections: Corrections): ClockD
     skewDoubt(reading, corrections) ??
     inversionDoubt(reading, corrections) ??
     unansweredDoubt(reading, corrections) ??
-    lateStartDoubt(reading, corrections)
+    lateStartDoubt(reading, corrections) ??
+    returnDoubt(reading, corrections)
   )
 }
 
@@ -61,14 +64,21 @@ function clockOf({ observer }: LoggedEvent, { incident, summary }: Reading): Clo
   }
 }
 
+function linesOf({ evidence }: Outage, kind: LoggedEvent['kind'], { incident }: Reading): LoggedEvent[] {
+  return evidence.map((index) => incident.events[index] as LoggedEvent).filter((event) => event.kind === kind)
+}
+
+function refutationsIn(outage: Outage | undefined, reading: Reading): LoggedEvent[] {
+  if (!outage?.hasRefuted) return []
+  return linesOf(outage, 'accused', reading).filter(({ observer }) => observer === outage.member)
+}
+
 /** Aligning the clocks changes an outage's length by this much even if they were right, since gossip takes time. */
 const LENGTH_NOISE_MS = 4000
 
 /** Clocks that seem to differ are in doubt only if the number or the length of a member's outages depends on it. */
-function skewDoubt(
-  { incident, summary, outages }: Reading,
-  { offsetsMs }: Corrections,
-): ClockDoubt | undefined {
+function skewDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+  const { incident, summary } = reading
   const skews = skewsOf(incident)
   const clocks = summary.hosts
     .flatMap(({ id, member }) => {
@@ -77,17 +87,30 @@ function skewDoubt(
     })
     .sort((a, b) => Math.abs(b.offsetMs) - Math.abs(a.offsetMs))
   if (clocks.length === 0 || clocks.some(({ host }) => offsetsMs?.has(host))) return undefined
-  const events = incident.events
-    .map((event) => ({ ...event, timeMs: event.timeMs + (skews.get(event.observer) ?? 0) }))
-    .sort((a, b) => a.timeMs - b.timeMs)
-  const aligned = groupBy(outagesOf({ ...incident, events }), ({ member }) => member)
-  const [member] =
-    [...groupBy(outages, (outage) => outage.member)].find(([one, own]) => differ(own, aligned.get(one))) ?? []
+  const member = memberChangedBy(skews, reading)
   if (member === undefined) return undefined
   const lines = incident.events.filter(({ observer }) => observer === clocks[0]?.member)
   const { line } =
     lines.find(({ subject, kind }) => subject === member && kind !== 'live') ?? lines.at(-1) ?? {}
   return line && { kind: 'skew', line, clocks }
+}
+
+/** Returns a member whose outages would be others if these offsets were added to the observers' times. */
+function memberChangedBy(
+  offsetsMs: ReadonlyMap<number, number>,
+  { incident, outages }: Reading,
+): number | undefined {
+  const events = incident.events
+    .map((event) => ({ ...event, timeMs: event.timeMs + (offsetsMs.get(event.observer) ?? 0) }))
+    .sort((a, b) => a.timeMs - b.timeMs)
+  const members = incident.members.map((member, index) => ({
+    ...member,
+    logEndMs: member.logEndMs && member.logEndMs + (offsetsMs.get(index) ?? 0),
+  }))
+  const aligned = groupBy(outagesOf({ ...incident, members, events }), ({ member }) => member)
+  return [...groupBy(outages, ({ member }) => member)].find(([one, own]) =>
+    differ(own, aligned.get(one)),
+  )?.[0]
 }
 
 function differ(outages: readonly Outage[], others: readonly Outage[] = []): boolean {
@@ -100,18 +123,21 @@ function differ(outages: readonly Outage[], others: readonly Outage[] = []): boo
   )
 }
 
-/** A reaction that is logged before its accusation counts as another outage. It is one only if the clocks are right. */
+/**
+ * A reaction that is logged before its accusation is in doubt if it counts as another outage, or if correcting either
+ * clock changes the outages.
+ */
 function inversionDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
   const { incident, summary, outages } = reading
   const { events } = incident
   const outageOf = (event: number): Outage | undefined =>
     outages.find(({ evidence }) => evidence.includes(event))
-  for (const { effect, cause, earlyMs } of summary.inversions.slice(0, MAX_INVERSIONS)) {
+  const open = summary.inversions.slice(0, MAX_INVERSIONS).flatMap(({ effect, cause, earlyMs }) => {
     const [reaction, accusation] = [events[effect], events[cause]] as [LoggedEvent, LoggedEvent]
     const [behind, ahead] = [clockOf(reaction, reading), clockOf(accusation, reading)]
     const isCorrected = offsetsMs?.has(behind.host) || offsetsMs?.has(ahead.host)
     // Further apart, the accuser's log more likely just begins later.
-    if (isCorrected || earlyMs >= ZONE_STEP_MS || !reaction.line) continue
+    if (isCorrected || earlyMs >= ZONE_STEP_MS || !reaction.line) return []
     const reactsAgain = events.some(
       ({ observer, subject, accuser, timeMs }, index) =>
         index > cause &&
@@ -120,10 +146,19 @@ function inversionDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoub
         subject === reaction.subject &&
         accuser === reaction.accuser,
     )
-    if (reactsAgain || (outageOf(effect) ?? outageOf(cause)) === outageOf(cause)) continue
-    return { kind: 'clock', line: reaction.line, behind, ahead, gapMs: earlyMs }
-  }
-  return undefined
+    const isApart = (outageOf(effect) ?? outageOf(cause)) !== outageOf(cause)
+    const doubt = { kind: 'clock', line: reaction.line, behind, ahead, gapMs: earlyMs } as const
+    return isApart && reactsAgain ? [] : { doubt, isApart, reaction, accusation }
+  })
+  const apart = open.find(({ isApart }) => isApart)
+  if (apart) return apart.doubt
+  // A map keeps the last offset of each observer, so the largest has to come last.
+  const ascending = open.filter(({ doubt }) => doubt.gapMs >= MIN_GAP_MS).toReversed()
+  if (ascending.length === 0) return undefined
+  const forward = new Map(ascending.map(({ reaction, doubt }) => [reaction.observer, doubt.gapMs]))
+  const back = new Map(ascending.map(({ accusation, doubt }) => [accusation.observer, -doubt.gapMs]))
+  const member = memberChangedBy(forward, reading) ?? memberChangedBy(back, reading)
+  return member === undefined ? undefined : ascending.at(-1)?.doubt
 }
 
 /**
@@ -131,22 +166,14 @@ function inversionDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoub
  * but with other clocks it belongs to the refuted outage before or after it.
  */
 function unansweredDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
-  const { events } = reading.incident
-  const linesOf = (outage: Outage | undefined, kind: LoggedEvent['kind']): LoggedEvent[] =>
-    (outage?.evidence ?? [])
-      .map((index) => events[index] as LoggedEvent)
-      .filter((event) => event.kind === kind)
-  const refutationsIn = (outage: Outage | undefined): LoggedEvent[] =>
-    outage?.hasRefuted ? linesOf(outage, 'accused').filter(({ observer }) => observer === outage.member) : []
-
   for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, outage] of own.entries()) {
       if (!isUnanswered(outage)) continue
-      const before = outage.ending === 'unknown' ? refutationsIn(own[index - 1]).at(-1) : undefined
-      const refutation = before ?? refutationsIn(own[index + 1])[0]
+      const before = outage.ending === 'unknown' ? refutationsIn(own[index - 1], reading).at(-1) : undefined
+      const refutation = before ?? refutationsIn(own[index + 1], reading)[0]
       if (!refutation) continue
       const { reporters } = own[index + (before ? -1 : 1)] as Outage
-      for (const suspicion of linesOf(outage, 'suspect')) {
+      for (const suspicion of linesOf(outage, 'suspect', reading)) {
         const [earlier, later] = before ? [refutation, suspicion] : [suspicion, refutation]
         const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
         const gapMs = later.timeMs - earlier.timeMs
@@ -170,13 +197,38 @@ function isUnanswered({ worst, hasRefuted, ending }: Outage): boolean {
 }
 
 /**
+ * In memberlist, a member comes back by refuting or restarting. A return without either counts as an outage of its own,
+ * but with other clocks it belongs to the refuted outage before or after it.
+ */
+function returnDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+  for (const own of groupBy(reading.outages, ({ member }) => member).values())
+    for (const [index, outage] of own.entries()) {
+      if (outage.ending !== 'came-back' || outage.hasRefuted || outage.isPlanned) continue
+      const [back] = linesOf(outage, 'live', reading)
+      if (!back?.line) continue
+      const distanceMs = ({ timeMs }: LoggedEvent): number => Math.abs(timeMs - back.timeMs)
+      const refutations = [own[index - 1], own[index + 1]].flatMap((one) => refutationsIn(one, reading))
+      const nearest = largest(refutations, (one) => -distanceMs(one))
+      if (!nearest) continue
+      const gapMs = distanceMs(nearest)
+      // A refutation that is much further away may just have been slow to get through.
+      if (gapMs < MIN_GAP_MS || gapMs > MIN_REPEAT_MS) continue
+      const [earlier, later] = nearest.timeMs < back.timeMs ? [nearest, back] : [back, nearest]
+      const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
+      if (!offsetsMs?.has(behind.host) && !offsetsMs?.has(ahead.host))
+        return { kind: 'return', line: back.line, behind, ahead, gapMs }
+    }
+  return undefined
+}
+
+/**
  * If a member's clock is ahead, the start at the top of its log may fall into its outage, and pass for a restart. Its
  * peers then log its join only before the outage.
  */
 function lateStartDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
   const { events } = reading.incident
   const restarts = reading.outages.filter(
-    ({ ending, worst, isPlanned }) => ending === 'restarted' && worst === 'dead' && !isPlanned,
+    ({ ending, worst, isPlanned }) => ending === 'restarted' && worst !== 'left' && !isPlanned,
   )
   if (restarts.length === 0) return undefined
   const joins = groupBy(
@@ -186,8 +238,14 @@ function lateStartDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoub
   for (const { member, startMs, reporters } of restarts) {
     const all = joins.get(member) ?? []
     const start = all.find(({ observer }) => observer === member)
-    const seen = all.findLast(({ observer }) => observer !== member && reporters.includes(observer))
-    if (!start?.line || !seen || start.timeMs < startMs || seen.timeMs >= startMs) continue
+    if (!start?.line || start.timeMs < startMs) continue
+    // The joins after the member's next outage has begun are returns from that one.
+    const next = reading.outages.find((one) => one.member === member && one.startMs > startMs)
+    const seen = all.findLast(
+      ({ observer, timeMs }) =>
+        observer !== member && reporters.includes(observer) && timeMs <= (next?.startMs ?? Infinity),
+    )
+    if (!seen || seen.timeMs >= startMs) continue
     const [behind, ahead] = [clockOf(seen, reading), clockOf(start, reading)]
     const gapMs = start.timeMs - seen.timeMs
     if (gapMs <= MAX_SKEW_MS && !offsetsMs?.has(behind.host) && !offsetsMs?.has(ahead.host))

@@ -306,6 +306,103 @@ test('a start that no peer sees as a return is a restart only if the clocks are 
   expect(await endingOf({ ...hosts, alder: [...hosts.alder, at('09:10:41', 'Join')] })).toEqual(['restarted'])
 })
 
+describe('the evidence of a wrong clock', () => {
+  const at = (time, what, name?) => serf(`2026-03-04T${time}Z`, what, name)
+  const suspect = (time) =>
+    `2026-03-04T${time}Z [INFO] memberlist: Suspect cedar has failed, no acks received`
+  const refute = (time, from) =>
+    `2026-03-04T${time}Z [WARN] memberlist: Refuting a suspect message (from: ${from})`
+
+  test('may be a suspicion before the member’s first start', async () => {
+    const hosts = {
+      alder: [at('09:09:40', 'Join'), suspect('09:10:00')],
+      cedar: [at('09:10:40', 'Join')],
+    }
+    expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*cedar starts 1.min after alder/)
+    expect((await read(hosts, '--offset=cedar=-60s')).report.outages).toMatchObject([{ ending: 'unknown' }])
+  })
+
+  test('is not hidden by a return from a later outage', async () => {
+    const { stderr } = await read({
+      alder: [at('09:09:40', 'Join'), suspect('09:10:00'), at('09:15:00', 'Failed'), at('09:15:30', 'Join')],
+      cedar: [at('09:10:40', 'Join')],
+    })
+    expect(stderr).toContain('--offset cedar=-60s')
+  })
+
+  describe('may be a return without a refutation of its own', () => {
+    const refuted = {
+      alder: [at('09:10:00', 'Failed'), at('09:10:01', 'Join')],
+      cedar: [refute('09:10:01', 'alder')],
+    }
+    const late = [at('09:10:04', 'Failed'), at('09:10:05', 'Join')]
+
+    test('which is refused, until an offset says whether the clock is wrong', async () => {
+      const hosts = { ...refuted, birch: late }
+      expect((await read(hosts)).stderr).toMatch(
+        /birch\.log:3.*comes back without a refutation.* 4.s away.*--offset cedar=4s\..*--offset birch=-4s\./,
+      )
+      expect((await read(hosts, '--offset=birch=-4s')).outages).toHaveLength(1)
+      expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
+    })
+
+    test.each([
+      ['it is refuted too', { birch: late, cedar: [...refuted.cedar, refute('09:10:05', 'birch')] }],
+      ['the refutation is long past', { birch: [at('09:10:30', 'Failed'), at('09:10:31', 'Join')] }],
+    ])('unless %s', async (_, hosts) => {
+      expect((await read({ ...refuted, ...hosts })).outages).toHaveLength(2)
+    })
+  })
+
+  test('may be a reaction before its accusation, if correcting the clock changes the outages', async () => {
+    const first = { alder: [suspect('09:10:02')], cedar: [refute('09:10:00', 'alder')] }
+    expect((await read(first)).outages).toHaveLength(1)
+    const hosts = { ...first, birch: [at('09:10:04', 'Failed')] }
+    expect((await read(hosts)).stderr).toContain('--offset cedar=2s or more')
+    expect((await read(hosts, '--offset=cedar=2s')).outages).toHaveLength(1)
+    expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
+  })
+})
+
+describe('with right clocks', () => {
+  const at = (time, what, name?) => serf(`2026-03-04T${time}Z`, what, name)
+  const line = (time, text) => `2026-03-04T${time}Z [INFO] ${text}`
+  const suspect = (time) => line(time, 'memberlist: Suspect cedar has failed, no acks received')
+  const refute = (time, what) => line(time, `memberlist: Refuting a ${what} message (from: alder)`)
+
+  test('a host that first hears of a suspected member does not end its outage', async () => {
+    const alder = [suspect('09:10:00'), at('09:10:24', 'Failed'), at('09:10:30', 'Join')]
+    const birch = [at('09:09:40', 'Join', 'birch'), at('09:10:19', 'Join')]
+    expect((await read({ alder, birch })).outages).toEqual(ONE)
+  })
+
+  test('a suspicion just after a second refutation is no further outage', async () => {
+    const cedar = ['09:10:01', '09:10:03'].map((time) => refute(time, 'suspect'))
+    const hosts = { alder: [suspect('09:10:00')], birch: [suspect('09:10:04')], cedar }
+    expect((await read(hosts)).outages).toHaveLength(1)
+  })
+
+  describe('a refutation after a verdict', () => {
+    const [joined, failed] = [at('09:00:00', 'Join'), at('09:10:00', 'Failed')]
+    const later = line('09:12:00', 'serf: attempting reconnect to cedar 10.0.0.3:7946')
+    const outagesWith = async (alder) =>
+      (await read({ alder, cedar: [refute('09:10:05', 'dead')] })).report.outages
+
+    test('does not end the outage if the accuser’s log goes on without a return', async () => {
+      expect(await outagesWith([joined, failed, later])).toMatchObject([
+        { ending: 'unknown', isOngoing: true },
+      ])
+    })
+
+    test.each([
+      ['ends before it', [joined, failed]],
+      ['has no joins', [failed, later]],
+    ])('ends the outage if the accuser’s log %s', async (_, alder) => {
+      expect(await outagesWith(alder)).toMatchObject([{ ending: 'refuted', durationMs: 5000 }])
+    })
+  })
+})
+
 describe('hosts that log the same changes at different times', () => {
   const ahead = outage('2026-03-04T09:11:#Z')
 

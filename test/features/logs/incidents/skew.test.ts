@@ -1,4 +1,4 @@
-/** Gives each host of the recorded incidents a wrong clock, and counts how often the number of outages is wrong. */
+/** Gives each host of the known incidents a wrong clock, and counts how often the number of outages is wrong. */
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { outagesOf } from '../../../../src/features/logs/findings/outages.ts'
@@ -7,7 +7,8 @@ import { readLogs } from '../../../../src/features/logs/read.ts'
 import { timeDoubtOf } from '../../../../src/features/logs/time/doubts.ts'
 import { slowTest } from '../../../support/cases.ts'
 import { textFile } from '../../../support/text-file.ts'
-import { type HostLogs, recordedIncidents, timeOf } from './incidents.ts'
+import { CAUSES, CONSECUTIVE, type HostLogs, recordedIncidents, timeOf } from './incidents.ts'
+import { simulatedIncidents } from './simulate.ts'
 
 const TRIALS = 3
 const MAX_QUESTIONS = 9
@@ -21,13 +22,12 @@ function withSkew(logs: HostLogs, nextSeconds: () => number): HostLogs {
   return Object.fromEntries(shifted)
 }
 
-/** Counts the outages, and accepts every offset that a question suggests. */
-async function countIn(hosts: HostLogs) {
+/** Counts the outages, and accepts every offset that a question suggests. An offset of 0 says that the clocks are right. */
+async function countIn(hosts: HostLogs, offsetsMs = new Map()) {
   const read = await readLogs(
     Object.entries(hosts).map(([host, lines]) => textFile(`${host}.log`, lines.join('\n'))),
   )
   if (!read.ok) return { count: 0, isAsked: false }
-  const offsetsMs = new Map()
   for (let questions = 0; ; questions++) {
     const built = buildIncident(read.value, { offsetsMs })
     const outages = outagesOf(built.incident)
@@ -35,7 +35,7 @@ async function countIn(hosts: HostLogs) {
     if (!doubt || questions === MAX_QUESTIONS) return { count: outages.length, isAsked: questions > 0 }
     if (doubt.kind === 'clock') offsetsMs.set(doubt.behind.host, doubt.gapMs)
     if (doubt.kind === 'late-start') offsetsMs.set(doubt.ahead.host, -doubt.gapMs)
-    if (doubt.kind === 'unanswered') {
+    if (doubt.kind === 'unanswered' || doubt.kind === 'return') {
       const isAhead = doubt.line.file === `${doubt.ahead.name}.log`
       offsetsMs.set((isAhead ? doubt.ahead : doubt.behind).host, isAhead ? -doubt.gapMs : doubt.gapMs)
     }
@@ -51,11 +51,16 @@ slowTest(
       seed = (seed * 48_271) % 2_147_483_647
       return seed / 2_147_483_647
     }
+    const incidents = [
+      ...recordedIncidents(),
+      ...simulatedIncidents(CAUSES),
+      ...simulatedIncidents(CONSECUTIVE),
+    ]
     const rows = []
     for (const seconds of [0, 2, 10, 45]) {
       const results = []
-      for (const { logs } of recordedIncidents()) {
-        const truth = await countIn(logs)
+      for (const { logs } of incidents) {
+        const truth = await countIn(logs, new Map([['web-1', 0]]))
         for (let trial = 0; trial < TRIALS; trial++) {
           const { count, isAsked } = await countIn(
             withSkew(logs, () => Math.round((2 * random() - 1) * seconds)),
@@ -77,5 +82,5 @@ slowTest(
     const manual = readFileSync(new URL('../../../../docs/logs.md', import.meta.url), 'utf8')
     expect(manual.match(/^\| \d+ s \|.*\|/gm)).toEqual(rows)
   },
-  60_000,
+  180_000,
 )

@@ -279,6 +279,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `At ${place}, ${host} reacts to an accusation ${longDuration(gapMs)} before ${accuser} logs it. Either their clocks differ by at least that much, or these are two outages.`,
         unanswered: (place: string, behind: string, ahead: string, gapMs: number): string =>
           `The suspicion at ${place} is neither refuted nor confirmed, but the member refutes one ${longDuration(gapMs)} away from it. Either the clocks of ${behind} and ${ahead} differ by about that much, or these are two outages.`,
+        return: (place: string, behind: string, ahead: string, gapMs: number): string =>
+          `At ${place}, a member comes back without a refutation or a restart, but it refutes an accusation ${longDuration(gapMs)} away from that. Either the clocks of ${behind} and ${ahead} differ by about that much, or these are two outages.`,
         'late-start': (place: string, peer: string, member: string, gapMs: number): string =>
           `At ${place}, ${member} starts ${longDuration(gapMs)} after ${peer} logged its join, and no peer sees it come back. Either their clocks differ by about that much, or ${member} restarted.`,
         skew: (place: string, clocks: readonly { name: string; offsetMs: number }[]): string =>

@@ -183,6 +183,8 @@ export const zhLogFindings = (format: Format): Messages => {
           `在 ${place}，${host} 对一次怀疑作出了反应，比 ${accuser} 记录这次怀疑早 ${longDuration(gapMs)}。可能是两者的时钟至少相差这么多，也可能是两次不同的中断。`,
         unanswered: (place, behind, ahead, gapMs) =>
           `${place} 的怀疑既没有被反驳，也没有被确认，但该成员在相隔 ${longDuration(gapMs)} 处反驳了一次怀疑。可能是 ${behind} 和 ${ahead} 的时钟大约相差这么多，也可能是两次不同的中断。`,
+        return: (place, behind, ahead, gapMs) =>
+          `在 ${place}，有成员既没有反驳也没有重启就恢复了，但它在相隔 ${longDuration(gapMs)} 处反驳了一次怀疑。可能是 ${behind} 和 ${ahead} 的时钟大约相差这么多，也可能是两次不同的中断。`,
         'late-start': (place, peer, member, gapMs) =>
           `在 ${place}，${member} 的启动比 ${peer} 记录它加入晚 ${longDuration(gapMs)}，而且没有其他成员记录它恢复。可能是两者的时钟大约相差这么多，也可能是 ${member} 重启过。`,
         skew: (place, clocks) =>
