@@ -9,6 +9,7 @@ import type { Corrections } from '../incident.ts'
 import type { TimeDoubt } from '../time/doubts.ts'
 import type { Analysis } from '../worker/calls.ts'
 import { type LogReader, startLogReader } from '../worker/read-in-worker.ts'
+import { createKeptCorrections } from './kept-corrections.ts'
 
 /** The files and the worker from which an incident is rebuilt after each correction. */
 interface LogSource {
@@ -35,6 +36,7 @@ export function importOf(page: Page, incident: Incident): ImportedLogs | null {
 /** Builds an incident with the source's corrections. Resolves to null if the worker has failed. */
 export async function incidentFrom(page: Page, source: LogSource): Promise<Incident | null> {
   const { reader, corrections } = source
+  page.feature(createKeptCorrections).keep(source, corrections)
   const analysis = await reader.build(corrections)
   if (analysis) page.feature(createImports).set(analysis.incident, { ...analysis, source, corrections })
   return analysis?.incident ?? null
@@ -118,7 +120,11 @@ export async function showImport(page: Page, source: LogSource, built: Incident)
 }
 
 /** Shows an incident from a file. A worker looks for its findings and corrects its clocks, as it does for logs. */
-export async function showSaved(page: Page, saved: Incident, corrections: Corrections = {}): Promise<void> {
+export async function showSaved(
+  page: Page,
+  saved: Incident,
+  corrections = page.feature(createKeptCorrections).take({ files: [], saved }),
+): Promise<void> {
   const source = { files: [], saved, reader: startLogReader(), corrections }
   await source.reader.keep(saved)
   const incident = await incidentFrom(page, source)
