@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { inProject } from '../../scripts/project.mjs'
+import { readLink } from '../../src/session/share/link.ts'
 import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
@@ -41,6 +42,8 @@ async function save(page: Page, isAnonymous: boolean): Promise<string> {
   return text
 }
 
+const linkedText = (page) => JSON.stringify(readLink(new URL(page.url()).hash))
+
 test('dropped logs give outages, and findings with their lines, and can be shared and simulated', async ({
   page,
 }) => {
@@ -76,7 +79,9 @@ test('dropped logs give outages, and findings with their lines, and can be share
   await expect(summary).toContainText('13:51:43 – 14:52:04 (as logged)')
 
   await killed.getByRole('button', { name: 'Simulate this' }).click()
-  await expect(page.getByText('n3 stands for node-4.')).toBeVisible()
+  await expect(page.locator('.toast')).toContainText('(n3 stands for node-4)')
+  await expect.poll(() => linkedText(page)).toContain('A simulation of the hypothesis')
+  expect(linkedText(page), 'the address names no host').not.toContain('node-4')
   await expect(page.locator('.chip')).toContainText('5 nodes · Serf, SWIM')
   await expect(titles).toHaveCount(0)
   await expect(page.locator('.toast')).toHaveText([/^Simulating “node-4 crashes/])

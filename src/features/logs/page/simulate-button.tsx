@@ -19,11 +19,12 @@ export function SimulateButton({ replay: { incident, shortNames }, hypothesis, t
   const { logs } = useMessages()
   const scenario = useMemo(() => scenarioFor(incident, hypothesis, run.registry), [incident, hypothesis, run])
   const simulate = async (simulated: Scenario): Promise<void> => {
-    if (!(await run.visit({ kind: 'finding', name: title, scenario: simulated }))) return
     const [member = 0] = hypothesis.members
     const isMapped = simulated.nodes >= incident.members.length
-    const standsFor = isMapped ? logs.standsFor(nodeName(member), shortNames[member] ?? '') : ''
-    run.viewState.set({ caption: `${logs.simulated}${standsFor}` })
+    // The caption goes into the address, so only the visit's name may mention a real host.
+    const name = isMapped ? logs.standsFor(title, nodeName(member), shortNames[member] ?? '') : title
+    if (!(await run.visit({ kind: 'finding', name, scenario: simulated }))) return
+    run.viewState.set({ caption: logs.simulated })
     if (isMapped) run.viewState.dispatch({ type: 'highlight', member })
     // Start a round before the fault, since nothing happens until then.
     await run.controls.seek(Math.max(0, (simulated.actions[0]?.at ?? 0) - simulated.params.ticksPerRound))

@@ -86,7 +86,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
   showMore: (hidden) => `显示更多（还有 ${number(hidden)} 项）`,
   simulate: '模拟此情形',
   simulated: '这是对假设的模拟，不是你的日志。',
-  standsFor: (node, member) => `${node} 代表 ${member}。`,
+  standsFor: (title, node, member) => `${title}（${node} 代表 ${member}）`,
   share: {
     heading: '分享此事故记录',
     help: '链接无法容纳日志。请将事故记录保存为文件；他人将文件拖放到本页面即可看到相同的回放。',
