@@ -28,6 +28,8 @@ export interface Route {
   readonly at: string | null
   /** A fragment that holds the content to open: a plan, a custom lesson, or another run. */
   readonly fragment: string
+  /** What a worksheet leaves out, separated by commas. */
+  readonly without?: string
 }
 
 /** What each history entry stores. */
@@ -51,16 +53,18 @@ export function readRoute({ search, hash }: Pick<URL, 'search' | 'hash'>): Route
   // A custom lesson's link may have lost its query on the way.
   const [lesson, at] = [kind === 'ask' ? 'own' : query.get('lesson'), query.get('at')]
   if (lesson !== null) return { ...PLAYGROUND, lesson, at, fragment: isRunFragment(hash) ? '' : hash }
-  return { ...PLAYGROUND, page: ALL_PAGES.find((page) => page === query.get('page')) ?? 'playground', at }
+  const page = ALL_PAGES.find((one) => one === query.get('page')) ?? 'playground'
+  const without = query.get('without')
+  return { ...PLAYGROUND, page, at, ...(without && { without }) }
 }
 
 /** Returns a route's address. Other parameters of `base`, such as the language, are kept. */
 export function routeUrl(target: Partial<Route>, base: string = location.href): URL {
-  const { page, lesson, at, fragment } = { ...PLAYGROUND, ...target }
+  const { page, lesson, at, fragment, without } = { ...PLAYGROUND, ...target }
   const url = new URL(base)
   // A plan's fragment implies its page.
   const named = page === 'playground' || fragment !== '' ? null : page
-  for (const [name, value] of Object.entries({ page: named, lesson, at })) {
+  for (const [name, value] of Object.entries({ page: named, lesson, at, without: without || null })) {
     if (value === null) url.searchParams.delete(name)
     else url.searchParams.set(name, value)
   }

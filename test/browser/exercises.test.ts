@@ -58,6 +58,34 @@ test('a table is merged on the graph, marked, and then merged by the run', async
   await expect(page.locator('.worksheet-key')).toBeVisible()
 })
 
+test('a worksheet’s link opens the same sheet, and a seed that is only typed is not exported', async ({
+  page,
+}) => {
+  await page.goto('/?page=worksheet&at=week-3')
+  const titles = page.locator('.worksheet section > h3')
+  await expect(titles).toHaveCount(9, WAIT)
+  await page.getByLabel('Add the answer key').uncheck()
+  await page.getByLabel('Push or pull at the end').uncheck()
+  const shown = await titles.allTextContents()
+  expect(shown).toHaveLength(8)
+  await page.getByRole('button', { name: 'Share' }).click()
+  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue()
+  await page.evaluate(() => sessionStorage.clear())
+  await page.goto(link)
+  await expect(titles).toHaveText(shown, WAIT)
+  await expect(page.locator('.worksheet-key')).toHaveCount(0)
+
+  const outputs = [/^Print$/, /^Download for Moodle/].map((name) => page.getByRole('button', { name }))
+  await page.locator('.worksheet-controls').getByRole('textbox').fill('exam')
+  for (const button of outputs) await expect(button).toBeDisabled()
+  await page.getByRole('button', { name: 'Use this seed' }).click()
+  for (const button of outputs) await expect(button).toBeEnabled(WAIT)
+  await expect(titles).toHaveText(shown)
+
+  await titles.first().getByRole('link').click()
+  expect(page.url()).not.toContain('without')
+})
+
 test('a failed challenge stops at the condition that failed, and a solved one says why it works', async ({
   page,
 }) => {

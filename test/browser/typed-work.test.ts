@@ -19,6 +19,18 @@ const typed = (text: string): Entry => ({
   check: (field) => expect.poll(() => textOf(field)).toBe(text),
 })
 const CHECKED: Entry = { enter: (field) => field.check(), check: (field) => expect(field).toBeChecked() }
+const UNCHECKED: Entry = {
+  enter: (field) => field.uncheck(),
+  check: (field) => expect(field).not.toBeChecked(),
+}
+const CLOCK_OFFSET: Entry = {
+  async enter(field) {
+    await field.fill('1.5 s')
+    await field.press('Enter')
+    await expect(field.page().locator('.import-summary')).toContainText('09:00:03')
+  },
+  check: (field) => expect(field).toHaveAttribute('aria-valuenow', '1500'),
+}
 const PRESSED: Entry = {
   enter: (field) => field.click(),
   check: (field) => expect(field).toHaveAttribute('aria-pressed', 'true'),
@@ -111,7 +123,10 @@ const PLACES: readonly Place[] = [
   {
     name: 'the worksheet',
     address: '/?page=worksheet&at=7',
-    fields: [[(page) => page.locator('.worksheet-controls').getByRole('textbox'), 'week-']],
+    fields: [
+      ['Push or pull at the end', UNCHECKED],
+      [(page) => page.locator('.worksheet-controls').getByRole('textbox'), 'week-'],
+    ],
   },
   inLesson('a predicted number', 'rumour', [byRole('slider', 'Your prediction'), '20']),
   inLesson('a predicted choice', 'noticing', [(page) => page.locator('.choice-guess input').last(), CHECKED]),
@@ -159,6 +174,21 @@ const PLACES: readonly Place[] = [
     name: 'the logs dialog',
     address: '/?at=logs',
     fields: [[(page) => page.locator('.logs-form textarea'), 'web-1:\n2025/03/04 09:0']],
+  },
+  {
+    name: 'the clocks of pasted logs',
+    address: '/?at=logs',
+    async prepare(page) {
+      const line = '2025/03/04 09:00:02 [INFO] serf: EventMemberFailed: web-2 10.0.0.2'
+      await page.locator('.logs-form textarea').fill(`web-1:\n${line}`)
+      page.on('dialog', (dialog) => dialog.accept())
+    },
+    async show(page) {
+      await openPage(page, '/?at=logs')
+      await press('Replay these lines')(page)
+      await page.getByText('Hosts and clocks').click()
+    },
+    fields: [['Clock offset of web-1', CLOCK_OFFSET]],
   },
   {
     name: 'the lab',

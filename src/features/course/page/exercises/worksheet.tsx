@@ -21,6 +21,9 @@ import {
 import { BlankTable } from './blanks.tsx'
 import { useDrawn } from './use-drawn.ts'
 
+/** Stands for the answer key among the names of the exercises that are left out. */
+const KEY = 'key'
+
 export function Worksheet({ run }: RunProps) {
   const page = usePage()
   const messages = useMessages()
@@ -32,11 +35,21 @@ export function Worksheet({ run }: RunProps) {
     [wanted],
   )
   const drawn = useDrawn(run, draw)
-  const [omitted, setOmitted] = useTyped<readonly string[]>('worksheet omitted', [])
-  const [hasKey, setHasKey] = useTyped('worksheet key', true)
+  // The address holds the choices, so that a link opens the same sheet.
+  const omitted = useStore(page.route, ({ without = '' }) => without)
+    .split(',')
+    .filter(Boolean)
+  const toggle = (name: string): void => {
+    const next = omitted.includes(name) ? omitted.filter((one) => one !== name) : [...omitted, name]
+    page.route.update({ without: next.join(',') })
+  }
+  const hasKey = !omitted.includes(KEY)
   const [seed, setSeed] = useTyped(`worksheet seed ${wanted}`, wanted)
   const sheet = drawn === 'failed' ? null : drawn
   const exercises = sheet?.all.filter(({ name }) => !omitted.includes(name)) ?? []
+  // An exam must not go out with another seed than the one in the field.
+  const isPending = readSeed(seed) !== wanted
+  const isReady = exercises.length > 0 && sheet?.seed === readSeed(seed)
   const applySeed = (event: FormEvent): void => {
     event.preventDefault()
     // The address holds the seed from now on.
@@ -65,32 +78,28 @@ export function Worksheet({ run }: RunProps) {
               onChange={({ target }) => setSeed(target.value)}
             />
           </label>
-          <button type="submit">{t.apply}</button>
+          <button type="submit" className={isPending ? 'prime' : undefined}>
+            {t.apply}
+          </button>
         </form>
         <fieldset className="worksheet-choice">
           <legend>{t.include}</legend>
           {EXERCISES.map(({ name }) => (
             <label key={name}>
-              <input
-                type="checkbox"
-                checked={!omitted.includes(name)}
-                onChange={({ target }) =>
-                  setOmitted(target.checked ? omitted.filter((one) => one !== name) : [...omitted, name])
-                }
-              />{' '}
+              <input type="checkbox" checked={!omitted.includes(name)} onChange={() => toggle(name)} />{' '}
               {exerciseTitles[name]?.title}
             </label>
           ))}
         </fieldset>
         <div className="exercise-buttons">
-          <button type="button" className="prime" disabled={exercises.length === 0} onClick={() => print()}>
+          <button type="button" className="prime" disabled={!isReady} onClick={() => print()}>
             {t.print}
           </button>
-          <button type="button" disabled={exercises.length === 0} onClick={saveGift}>
+          <button type="button" disabled={!isReady} onClick={saveGift}>
             {t.gift}
           </button>
           <label>
-            <input type="checkbox" checked={hasKey} onChange={() => setHasKey(!hasKey)} /> {t.withKey}
+            <input type="checkbox" checked={hasKey} onChange={() => toggle(KEY)} /> {t.withKey}
           </label>
         </div>
       </div>
