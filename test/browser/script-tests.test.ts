@@ -28,3 +28,19 @@ test('a protocol of its own gets the same result as from the command', async ({ 
   await expect(page.locator('.script-failure')).toHaveText(scripts[0].reason)
   await expect(page.getByRole('row', { name: 'Messages per node' })).toContainText('4.0')
 })
+
+test('a printed lab has the whole script and the test results', async ({ page }) => {
+  const text = `let memberList = {}\n${'// A long script.\n'.repeat(200)}// The end.`
+  await openPage(page, '/?at=lab')
+  for (const key of ['ControlOrMeta+a', 'Backspace']) await page.getByLabel('Script editor').last().press(key)
+  await page.keyboard.insertText(text)
+  await page.getByRole('button', { name: 'Run tests' }).click()
+  const summary = page.getByText('0 of 9 tests passed.')
+  await expect(summary).toBeVisible({ timeout: 30_000 })
+  await page.emulateMedia({ media: 'print' })
+  await expect(summary).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Run tests' })).toBeHidden()
+  await expect(page.locator('.edit-pane .cm-line:visible')).toHaveCount(202)
+  const hidden = await page.locator('.cm-scroller').evaluate((box) => box.scrollHeight - box.clientHeight)
+  expect(hidden).toBe(0)
+})
