@@ -79,7 +79,7 @@ test('dropped logs give outages, and findings with their lines, and can be share
   await expect(summary).toContainText('13:51:43 – 14:52:04 (as logged)')
 
   await killed.getByRole('button', { name: 'Simulate this' }).click()
-  await expect(page.locator('.toast')).toContainText('(n3 stands for node-4)')
+  await expect(page.locator('.toast')).toContainText('(n3 is node-4)')
   await expect.poll(() => linkedText(page)).toContain('A simulation of the hypothesis')
   expect(linkedText(page), 'the address names no host').not.toContain('node-4')
   await expect(page.locator('.chip')).toContainText('5 nodes · Serf, SWIM')

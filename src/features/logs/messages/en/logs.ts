@@ -93,8 +93,7 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
     showMore: (hidden: number): string => `Show more (${number(hidden)} left)`,
     simulate: 'Simulate this',
     simulated: 'A simulation of the hypothesis, not your logs.',
-    standsFor: (title: string, node: string, member: string): string =>
-      `${title} (${node} stands for ${member})`,
+    standsFor: (title: string, node: string, member: string): string => `${title} (${node} is ${member})`,
     share: {
       heading: 'Share this incident',
       help: 'Logs do not fit in a link. Save the incident as a file. Dropping it on this page shows the same replay.',
