@@ -177,3 +177,8 @@ describe('the releases', () => {
     expect(named).toEqual([])
   })
 })
+
+test('the manual says that Safari erases stored work, and how to keep it', () => {
+  const [, warning = ''] = read('docs/hosting.md').match(/(\*\*Safari erases.*?)\n## /s) ?? []
+  for (const fact of ['seven days', 'Save .js', 'Copy my answers', 'Share']) expect(warning).toContain(fact)
+})

@@ -143,6 +143,14 @@ test('a student who only handed in late gets their mark', async () => {
   expect(text).toBe(MOODLE.replace(',,', ',100,').replace(/(two@.*?),,/, '$1,66.67,'))
 })
 
+test('work in a folder of another name is listed for its likely student, and nobody gets its mark', async () => {
+  const files = { [`${ONE}/g.js`]: ALL, 'stragglers/Student Two.js': SIX }
+  const { text, stderr } = await fill(MOODLE, files, '--column', 'Grade')
+  expect(text).toBe(MOODLE.replace(',,', ',100,'))
+  expect(stderr).toMatch(/Student Two.*: a submission below may be theirs/)
+  expect(stderr).toMatch(/stragglers.Student Two\.js, mark 66\.67: no matching row/)
+})
+
 test('a script that fails every test gets 0, also without a platform', async () => {
   const { text } = await fill(MOODLE, { 'Student One.js': scriptThat('passes 0') }, '--column', 'Grade')
   expect(text).toBe(MOODLE.replace(',,', ',0,'))
