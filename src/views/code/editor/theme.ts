@@ -31,7 +31,6 @@ const TEXT = {
     border: FOCUS_RING,
     pointerEvents: 'none',
   },
-  '@media print': { '&.cm-focused::after': { content: 'none' } },
   '.cm-scroller': { ...CODE_FONT, overflow: 'auto', lineHeight: LINE_HEIGHT },
   code: CODE_FONT,
   '.cm-content': { paddingBlock: 'var(--space-2) var(--space-6)', caretColor: 'var(--ink)' },
