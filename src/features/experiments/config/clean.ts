@@ -50,8 +50,29 @@ export function withPlaceholders(text: string): string {
     })
 }
 
+/** Drops a template's statements and all comments, but keeps the text of its expressions. */
+export const withExpressions = (text: string): string => withoutComments(text.replace(STATEMENT, blank))
+
 /** Also drops the placeholders that fill a line, which no parser would accept. */
 export const withoutTemplates = (text: string): string => withPlaceholders(text).replace(ALONE, '')
+
+/** The ways to name a container's variable and leave its value to the host or to another resource. */
+const PASSED_VARIABLE = new RegExp(
+  [
+    /(?<=- ["']?)NAME(?=["']?[ \t]*$)/, // A list in Compose
+    /(?<=[[,] ?["']?)NAME(?=["']? ?(?:\]|,(?! ?["']?\d)))/, // The same in brackets, unless its value is next
+    /NAME(?=["']?:[ \t]*(?:(?:null|~)[ \t]*)?$)/, // A mapping in Compose
+    /(?<=\s(?:-e|--env)[ =]["']?)NAME(?=["']?(?:\s|$))/, // docker run
+    /NAME(?=["',\s]+valueFrom\b)/, // Kubernetes
+  ]
+    .map(({ source }) => source.replace('NAME', String.raw`\b[A-Z][A-Z\d_]*`))
+    .join('|'),
+  'gm',
+)
+
+/** Gives those variables a placeholder, so that they do not pass for unset. The result is not for the parsers. */
+export const withPassedVariables = (code: string): string =>
+  code.replace(PASSED_VARIABLE, `$&="${PLACEHOLDER}"`)
 
 /** A comment that stands for a line of a template. */
 export const TEMPLATE_LINE = '#TEMPLATE'

@@ -1,20 +1,49 @@
 /** Finds the settings that are in force only if a condition holds. The advisor cannot evaluate one. */
-import type { Written } from './precedence.ts'
+import { type Written, withoutOverridden } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
 
-/** The part of a text that an `if` governs, as offsets. */
+/** The part of a text that a condition governs, as offsets. */
 interface Branch {
   readonly start: number
   readonly end: number
 }
 
 /** Each pattern matches what opens a branch, what opens any other block, or else what closes either. */
-const SYNTAXES = [
+const TEMPLATES = [
   /\{\{-? *(?:(?<branch>if|with)|(?<block>range|define|block)|end)\b/g, // Go's templates
   /(?:\{%|%\{)[-~+]? *(?:(?<branch>if)|endif)\b/g, // Jinja and Terraform
   /<%-? *(?:(?<branch>if|unless)\b|end\b|(?<block>[^%\n]{0,200}\bdo\b))/g, // ERB
-  /^[ \t]*(?:(?<branch>if\b.{0,200}(?:; *|\n[ \t]*)then)|fi)\b|; *fi\b/gm, // Shells
 ]
+const SHELL_BLOCKS = [
+  /(?<branch>\bif\b.{0,200}?(?:; *|\n[ \t]*)then)\b|(?:^[ \t]*|; *)fi\b/gm,
+  /(?<branch>\bcase \S.{0,200}? in)\s|\besac\b/g,
+]
+const COMMAND_START = /(?<=(?:^|[;&|{!"':>]|- |(?<!\$)\(|\b(?:RUN|CMD|do))[ \t]{0,200})/.source
+/** The commands that ask a question. Any other before `&&`, such as `cd`, is a step that is meant to succeed. */
+const QUESTIONS = [
+  /\[\[? .{1,200}? \]\]?(?: ?\)|; \})?/,
+  /\(\(.{1,200}?\)\)/,
+  /(?:test |grep |which |command -v |(?:is|has)_)(?:"[^"\n]*"|'[^'\n]*'|\([^()\n]*\)|[^;&|()"'\n]){0,200}/,
+  /(?<=^[ \t]{0,200})"?\$\{?\w+\}?"?/,
+].map(({ source }) => source)
+/** The first lookahead spares the search backwards from every space. */
+const TEST = String.raw`(?=\S)${COMMAND_START}(?:${QUESTIONS.join('|')})[\s\\]{0,200}`
+/** The parts of a command that may hold a semicolon or a line break without ending it. */
+const ENCLOSED = [
+  /<<-? *["']?(?<marker>[A-Za-z_]\w*)[\s\S]*?(?:\n[ \t]*\k<marker>\b|(?![\s\S]))/,
+  /\{\s[\s\S]{0,5000}?[;\n][ \t]*\}/,
+  /\([^()]*\)/,
+  /="[^"]*"|"[^"\n]*"|'[^'\n]*'/,
+  /\\\n|(?:&&|\|\|)\s*/,
+].map(({ source }) => source)
+const COMMAND_PART = `(?:${ENCLOSED.join('|')}|[^;)\\n])`
+/** What runs only after a test succeeds or a command fails. In `a || b && c`, `c` follows either outcome of `a`. */
+const SHELL_CHAINS = [
+  new RegExp(`${TEST}(?=&&)${COMMAND_PART}*`, 'gm'),
+  new RegExp(String.raw`(?:${TEST})?(?=\|\|)(?:(?!&&)${COMMAND_PART})*`, 'gm'),
+]
+/** An item of a YAML list with all of its lines. The lookahead lets the items inside it match too. */
+const LIST_ITEM = /^(?=(?<item>(?<lead>(?<indent> *)- +).*(?:\n+\k<indent> .*|\n *$)*))/gm
 const GO_BRACE = /(?<branch>\b(?:if|else|switch)\b[^{}\n]{0,200}\{)|(?<block>\{)|\}/g
 /** Without its resource there is no cluster, so a condition around all of one decides nothing. */
 const WHOLE_RESOURCE = /^.*\n(?:\s*(?:\{\{.*|---)\n)*\s*(?:apiVersion|kind):/
@@ -32,11 +61,34 @@ function branchesIn(text: string, syntax: RegExp): Branch[] {
   return branches
 }
 
-/** Returns the branches of a template or a shell script. */
-export function templateBranches(text: string): Branch[] {
-  return SYNTAXES.flatMap((syntax) => branchesIn(text, syntax)).filter(
-    ({ start }) => !WHOLE_RESOURCE.test(text.slice(start, start + 1000)),
-  )
+/** Ansible's `when` governs its whole task or block, wherever it stands among the keys. */
+function ansibleBranches(code: string): Branch[] {
+  return [...code.matchAll(LIST_ITEM)].flatMap(({ index, groups: { item = '', lead = '' } = {} }) => {
+    const hasWhen = item.startsWith(`${lead}when:`) || item.includes(`\n${' '.repeat(lead.length)}when:`)
+    return hasWhen ? { start: index, end: index + item.length } : []
+  })
+}
+
+function chainsIn(code: string, chain: RegExp): Branch[] {
+  return Array.from(code.matchAll(chain), ({ 0: { length }, index }) => ({
+    start: index,
+    end: index + length,
+  }))
+}
+
+/** Returns the branches of a template, a shell script or an Ansible playbook. */
+export function branchesOf(text: string): Branch[] {
+  // Spaces keep the offsets. A template's statements work even in a comment.
+  const code = text.replace(/(?<!\S)#.*/g, ({ length }) => ' '.repeat(length))
+  const blocks = [
+    ...TEMPLATES.flatMap((syntax) => branchesIn(text, syntax)),
+    ...SHELL_BLOCKS.flatMap((syntax) => branchesIn(code, syntax)),
+  ]
+  return [
+    ...blocks.filter(({ start }) => !WHOLE_RESOURCE.test(text.slice(start, start + 1000))),
+    ...SHELL_CHAINS.flatMap((chain) => chainsIn(code, chain)),
+    ...ansibleBranches(code),
+  ]
 }
 
 /** `code` has no comments or strings. A branch that also creates the configuration, at `createdAt`, decides nothing. */
@@ -59,7 +111,10 @@ export function findConditional(
     const at = from + Math.max(0, text.slice(from, lineStarts[line]).search(name))
     return branches.some(({ start, end }) => start < at && at < end)
   }
-  for (const { system, setting, entries } of written) {
+  for (const one of written) {
+    const { system, setting } = one
+    // A flag in a branch overrides the file only if the condition holds.
+    const entries = withoutOverridden(one, [])
     const [first] = entries
     if (first && entries.every(({ line }) => isInBranch(line, setting.key)))
       return [{ code: 'conditional', line: first.line, system, setting }]

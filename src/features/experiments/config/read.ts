@@ -6,8 +6,8 @@
 import { groupBy } from '../../../sim/core/lists.ts'
 import { type Settings, SYSTEMS, type System } from '../advisor/systems.ts'
 import { findTwoCharts, ignoredByChart } from './charts.ts'
-import { lineAt, tidy, withoutComments, withoutTemplates } from './clean.ts'
-import { findConditional, templateBranches } from './conditions.ts'
+import { lineAt, tidy, withoutComments, withoutTemplates, withPassedVariables } from './clean.ts'
+import { branchesOf, findConditional } from './conditions.ts'
 import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
 import { readGo } from './go.ts'
@@ -20,7 +20,14 @@ import { isSpreadOverStrings, withoutProgram } from './program.ts'
 import { namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
 import { findTemplated } from './templates.ts'
-import { findInclude, findOperator, findOtherDetector, findVariableBlock, reportUnread } from './unread.ts'
+import {
+  findFlagInExpression,
+  findInclude,
+  findOperator,
+  findOtherDetector,
+  findVariableBlock,
+  reportUnread,
+} from './unread.ts'
 import { parseValue } from './values.ts'
 import { findTwoWrappers, wrapperIn, wrapperOf } from './wrappers.ts'
 
@@ -91,7 +98,9 @@ export function readConfig(input: string, chosenId?: string): Config {
   const problems: Problems = { errors: [], warnings: [] }
   const { errors, warnings } = problems
   const grafana = grafanaProductsIn(input, code, all)
-  const written = findWritten(entries, code, chosenId).flatMap((one) => withTempo(one, grafana, errors))
+  const written = findWritten(entries, withPassedVariables(code), chosenId).flatMap((one) =>
+    withTempo(one, grafana, errors),
+  )
   if (written.length === 0) {
     if (isLog(input)) return fail({ code: 'log' })
     if (errorLine !== null) return fail(syntaxError(text, errorLine))
@@ -158,7 +167,8 @@ export function readConfig(input: string, chosenId?: string): Config {
   if (errors.every(({ code }) => code === 'placeholder'))
     errors.push(
       ...findTwoCharts(written),
-      ...findConditional(written, original, templateBranches(original)),
+      ...findConditional(written, original, branchesOf(original)),
+      ...findFlagInExpression(detected, written, original),
       ...findTemplated(detected, written, original),
     )
   const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)

@@ -1,7 +1,7 @@
 /** Finds the parts of a configuration that may change the result, but could not be read or simulated. */
 import type { System } from '../advisor/systems.ts'
 import { PASSES_MEMBERLIST } from './charts.ts'
-import { PLACEHOLDER } from './clean.ts'
+import { PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
 import type { Written } from './precedence.ts'
 import type { ConfigError, Problems } from './problems.ts'
@@ -66,6 +66,24 @@ export function findVariableBlock(entries: readonly Entry[], original: string): 
   if (PASSES_MEMBERLIST.test(original)) return []
   const block = entries.find(({ path, text }) => BLOCK.test(path) && VARIABLE.test(text))
   return block ? [{ code: 'variable-block', line: block.line }] : []
+}
+
+/** Finds a flag that a placeholder has swallowed, as in `${DEV:+--cluster-node-timeout 1000}`. */
+export function findFlagInExpression(
+  systems: readonly System[],
+  written: readonly Written[],
+  original: string,
+): readonly ConfigError[] {
+  const code = withExpressions(original)
+  for (const system of systems)
+    for (const setting of system.settings) {
+      const read = written.flatMap((one) => (one.setting === setting ? one.entries : []))
+      const flag = findByName(system, setting, code).find(
+        ({ line, spelling }) => spelling?.name.startsWith('-') && read.every((one) => one.line !== line),
+      )
+      if (flag) return [{ code: 'conditional', line: flag.line, system, setting }]
+    }
+  return []
 }
 
 /** As in redis.conf and HOCON. */

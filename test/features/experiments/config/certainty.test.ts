@@ -136,6 +136,78 @@ test.each([
   ],
 ])('the condition in %j gives %s', (text, expected) => expect(outcome(text, namedIn(text))).toBe(expected))
 
+const FLAG = `--${TIMEOUT}`
+const DEV = '[ "$ENV" = dev ]'
+
+test.each([
+  [`${DEV} && ARGS="$ARGS ${FLAG}"`, 1],
+  [`[[ $A = b || -n $C ]] &&\n  ARGS+=(\n    ${FLAG}\n  )`, 3],
+  [`test -n "$DEV" && cd /data && redis-server \\\n  ${FLAG}`, 2],
+  [`(( NODES > 9 )) && ARGS="\n  ${FLAG}"`, 2],
+  [`grep -q dev /etc/hostname && sed -i 's/a/b/; s/^$/${TIMEOUT} /' a.conf`, 1],
+  [`$DEV && ARGS="${FLAG}"`, 1],
+  [`is_dev && ARGS="${FLAG}"`, 1],
+  [`${DEV} && {\n  echo \${ENV}\n  ARGS="${FLAG}"\n}`, 3],
+  [`(${DEV} || [ -n "$CI" ]) \\\n  && ARGS="${FLAG}"`, 2],
+  [`hostname | grep -qE 'dev|ci' && ARGS="${FLAG}"`, 1],
+  [`redis-server --cluster-enabled yes \${DEV:+${FLAG}}`, 1],
+  [`redis-server --cluster-enabled yes {{ '${FLAG}' if dev }}`, 1],
+  [`in_production || ARGS="${FLAG}"`, 1],
+  [`[ -f a.conf ] || cat > a.conf <<'EOF'\n${TIMEOUT}\nEOF`, 2],
+  ['[ -n "$REDIS_CLUSTER_NODE_TIMEOUT" ] || REDIS_CLUSTER_NODE_TIMEOUT=9000', 1],
+  [`case $ENV in\n  dev) redis-server ${FLAG} ;;\n  *) redis-server ;;\nesac`, 2],
+  [`RUN if ${DEV}; then echo "${TIMEOUT}" >> a.conf; fi`, 1],
+  [`cat > a.conf <<EOF\ncluster-node-timeout 5000\nEOF\nif ${DEV}; then\n  ARGS="${FLAG}"\nfi`, 5],
+  [`- lineinfile:\n    line: ${TIMEOUT}\n\n# Not in production\n  when: staging`, 2],
+  [`- hosts: all\n  tasks:\n  - when: staging\n    block:\n    - command: redis-server ${FLAG}`, 5],
+])('the setting in %j depends on a condition', (text, line) =>
+  expect(outcome(text)).toBe(`conditional@${line}`),
+)
+
+test.each([
+  `cd /data && redis-server ${FLAG}`,
+  `mkdir -p /test && "$BIN"/prepare && redis-server ${FLAG}`,
+  `sh -c "chown redis $DIR && redis-server ${FLAG}"`,
+  `RUN make test && redis-server ${FLAG}`,
+  `IP=$(hostname -i | grep -o '10[.0-9]*') && PORT=$((7000 + N)) && redis-server ${FLAG}`,
+  `redis-server ${FLAG} \${DEV:+--loglevel debug}\n{{/* --cluster-node-timeout 1000 */}}`,
+  `exec redis-server ${FLAG} || exit 1`,
+  `cd /data || exit 1; redis-server ${FLAG}`,
+  `[ -d /data ] || mkdir /data && redis-server ${FLAG}`,
+  `[ -d /data ] || { echo missing; exit 1; }\nredis-server ${FLAG}`,
+  `${DEV} && ARGS="--loglevel debug"\nredis-server $ARGS ${FLAG}`,
+  `redis-server $(${DEV} && echo --loglevel debug) ${FLAG}`,
+  `# ${DEV} && \\\nredis-server ${FLAG}`,
+  `case $ENV in\n  dev) LOG=debug ;;\nesac\nredis-server ${FLAG}`,
+  `healthcheck:\n  test: "redis-cli ping || exit 1"\ncommand: "redis-server ${FLAG}"`,
+  `- apt: name=redis\n  when: debian\n- lineinfile:\n    line: ${TIMEOUT}\n- service: name=redis\n  when: changed`,
+  `- hosts: all\n  vars:\n    args: ${FLAG}\n  tasks:\n    - apt: name=redis\n      when: debian`,
+])('the setting in %j depends on no condition', (text) => expect(outcome(text)).toBe('redis 9000'))
+
+const VARIABLE = 'REDIS_CLUSTER_NODE_TIMEOUT'
+
+test.each([
+  [`environment:\n  - ${VARIABLE}`, 'placeholder@2'],
+  [`environment:\n  - "${VARIABLE}" # From the host\n  - TZ=UTC`, 'placeholder@2'],
+  [`environment: [TZ, ${VARIABLE}]`, 'placeholder@1'],
+  [`environment:\n  ${VARIABLE}:`, 'placeholder@2'],
+  [`environment:\n  ${VARIABLE}: null\n  TZ: UTC`, 'placeholder@2'],
+  [`docker run -e ${VARIABLE} bitnami/redis-cluster`, 'placeholder@1'],
+  [`docker run --env=${VARIABLE} \\\n  -d bitnami/redis-cluster`, 'placeholder@1'],
+  [`env:\n  - name: ${VARIABLE}\n    valueFrom:\n      configMapKeyRef: {name: a, key: b}`, 'placeholder@2'],
+  ['environment:\n  - CASSANDRA_SEEDS=a\n  - CASSANDRA_PHI_CONVICT_THRESHOLD', 'placeholder@3'],
+  // These pass on other variables.
+  [`environment:\n  - REDIS_PASSWORD\n  - ${VARIABLE}=9000`, 'redis 9000'],
+  [`environment:\n  REDIS_PASSWORD:\n  ${VARIABLE}: 9000`, 'redis 9000'],
+  [`docker run -e REDIS_PASSWORD -e "${VARIABLE}=9000" bitnami/redis-cluster`, 'redis 9000'],
+  [
+    `env:\n  - name: REDIS_PASSWORD\n    valueFrom: {}\n  - name: ${VARIABLE}\n    value: "9000"`,
+    'redis 9000',
+  ],
+  [`env = [["${VARIABLE}", "9000"]]`, 'redis 9000'],
+  ['environment:\n  - REDIS_NODES', 'redis'],
+])('the container’s variables in %j give %s', (text, expected) => expect(outcome(text)).toBe(expected))
+
 test.each([
   ['retransmit_factor: 5', 'two-clusters@3,7'],
   ['gossip_nodes: 4', 'loki 4'],
