@@ -145,6 +145,10 @@ function remedyFor(limit: Limit, timeout: number): string {
   if (limit === 'time limit') return `To give them more than ${timeout} s, raise --timeout.`
   if (limit === 'unreadable file')
     return 'Check that the files exist, that you may read them, and that scripts are text in UTF-8.'
+  if (limit === 'placeholder')
+    return 'Download the real files from iCloud or with git lfs pull, or ask the students for them, and grade again.'
+  if (limit === 'hidden file')
+    return "Remove the dot that begins each hidden file's name, or move the file away if it is not work, and grade again."
   if (limit === 'unclear online text') return 'Save the code as a .js file of the same name, and grade again.'
   if (limit === 'no readable script')
     return "Mark that work yourself, or save the script in it as a .js file beside it, and grade again. If it is no student's work, move it out of the folder."

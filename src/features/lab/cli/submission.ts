@@ -28,6 +28,8 @@ const OTHER_FORMAT = /^\s*(<|%PDF|\{\\rtf|https?:|git@)/
 /** What kept us from seeing whether a file has a script, or whose it is. */
 export const OBSTACLES = [
   'unreadable file',
+  'placeholder',
+  'hidden file',
   'unopened archive',
   'unclear online text',
   'no readable script',
@@ -58,6 +60,7 @@ const ZIP_SIGNATURE = Buffer.from('PK\x03\x04', 'latin1')
 /** Many formats, such as `.docx` and `.jar`, are zip files inside. An extension has at least two letters, unlike `.1` or `.v2`. */
 const FORMAT_EXTENSION = /\.\d*[a-z]\d*[a-z][a-z\d]*$/i
 const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
+const LFS_POINTER = 'version https://git-lfs.github.com/spec/'
 
 export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {
   if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE, obstacle: 'unopened archive' }
@@ -70,6 +73,12 @@ export function submissionOf(path: string, bytes: Result<Uint8Array>): Submissio
       obstacle: 'unopened archive',
     }
   const text = decodeLossily(bytes.value)
+  if (isGivenAsScript(path) && text.startsWith(LFS_POINTER))
+    return {
+      path,
+      problem: "This is only Git LFS's placeholder for the script. Run git lfs pull in the clone.",
+      obstacle: 'placeholder',
+    }
   if (text.includes('\0')) {
     const problem = 'The file is not readable text. Save it as plain text in UTF-8.'
     // A picture or a PDF is not meant to be text.

@@ -30,8 +30,15 @@ export interface FolderNode extends Place {
 
 export type TreeNode = FileNode | FolderNode
 
-/** The system cannot read a file, which says nothing about what is in it. */
-export class ReadError extends CliError {}
+/** A file was not read, which says nothing about what is in it. */
+export class ReadError extends CliError {
+  readonly obstacle: 'unreadable file' | 'placeholder' | 'hidden file'
+
+  constructor(message: string, obstacle: ReadError['obstacle'] = 'unreadable file') {
+    super(message)
+    this.obstacle = obstacle
+  }
+}
 
 export const MEGABYTE = 1_000_000
 const MAX_ZIP_DEPTH = 4
@@ -39,6 +46,27 @@ const MAX_FOLDER_DEPTH = 100
 
 /** What systems and tools leave behind. Moodle writes ". Ratna" for someone with a single name, and that is not hidden. */
 const CLUTTER = /^(\._|\.(?! |.*_assignsubmission_)|(__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$)/
+/** iCloud leaves `.gossip.js.icloud` in place of a file that it has not downloaded. `._` begins macOS's metadata. */
+const PLACEHOLDER = /^\.(?!_).+\.icloud$/
+/** A hidden script or archive, but not a tool's own, such as `._gossip.js`, `.eslintrc.js` or `.pnp.cjs`. */
+const HIDDEN_WORK = /^\.(?![_#]|pnp\.).*(?<!rc|\.config)\.([cm]?js|zip|7z|rar|tar|t?gz)$/i
+const DOCUMENT = /\.(pdf|docx?|odt|png|jpe?g)$/i
+
+/** Gives hidden work its ordinary name, so that it finds its student, and counts there as a file that was not read. */
+function revealed(file: FileNode): FileNode {
+  if (!isHiddenWork(file.name)) return file
+  const name = file.name.slice(1).replace(/\.icloud$/, '')
+  // A document would not be opened even if it were here, so its placeholder leaves no more doubt than it would.
+  if (DOCUMENT.test(name)) return { ...file, name }
+  const error = PLACEHOLDER.test(file.name)
+    ? new ReadError(`This is only iCloud's placeholder for ${name}. Download the file.`, 'placeholder')
+    : new ReadError('The file is hidden. To grade it, remove the dot that begins its name.', 'hidden file')
+  return { ...file, name, read: () => Promise.reject(error) }
+}
+
+function isHiddenWork(name: string): boolean {
+  return CLUTTER.test(name) && (PLACEHOLDER.test(name) || HIDDEN_WORK.test(name))
+}
 
 export function visibleChildren({ children }: FolderNode): TreeNode[] {
   return children.filter(({ name }) => !CLUTTER.test(name))
@@ -93,12 +121,12 @@ function diskFolder(place: Place, location: Buffer, ancestors: readonly string[]
   if (ancestors.includes(realPath)) return { ...place, children: [] }
   const children = names.flatMap((bytes): TreeNode | [] => {
     const child = placeIn(place, decodeFileName(bytes), !isUtf8(bytes))
-    if (CLUTTER.test(child.name)) return { ...child, children: [] }
+    if (CLUTTER.test(child.name) && !isHiddenWork(child.name)) return { ...child, children: [] }
     const childLocation = Buffer.concat([location, Buffer.from(sep), bytes])
     const stats = existsSync(childLocation) ? statSync(childLocation) : null
     if (stats?.isDirectory()) return diskFolder(child, childLocation, [...ancestors, realPath])
     // A pipe or a device may never end.
-    return stats?.isFile() === false ? [] : diskFile(child, childLocation)
+    return stats?.isFile() === false ? [] : revealed(diskFile(child, childLocation))
   })
   return { ...place, children: sorted(children) }
 }
@@ -133,12 +161,8 @@ function zipFolder(place: Place, entries: readonly RelativeEntry[], depth: numbe
     const [name, ...rest] = parts
     if (name === undefined) continue
     if (rest.length === 0 && !entry.name.endsWith('/')) {
-      children.push({
-        ...placeIn(place, name, entry.hasLegacyName),
-        size: entry.size,
-        depth,
-        read: entry.read,
-      })
+      const { size, read, hasLegacyName } = entry
+      children.push(revealed({ ...placeIn(place, name, hasLegacyName), size, depth, read }))
       continue
     }
     const inside = folders.get(name) ?? []

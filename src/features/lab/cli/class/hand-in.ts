@@ -137,7 +137,7 @@ async function readSubmission({ path, size, read }: FileNode): Promise<Submissio
 }
 
 export function unreadFile(path: string, error: unknown): Submission {
-  const obstacle = error instanceof ReadError ? 'unreadable file' : 'unopened archive'
+  const obstacle = error instanceof ReadError ? error.obstacle : 'unopened archive'
   return { path, problem: (error as Error).message, obstacle }
 }
 

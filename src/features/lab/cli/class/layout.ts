@@ -338,5 +338,7 @@ export function ownerOf({ path }: Pick<TreeNode, 'path'>, identity: Identity | u
 /** `ada.js`, `ada.zip` and the folder `ada` are the same student's. */
 export function ownerNamed(name: string, node: TreeNode): Owner {
   const isWholeName = isFolderNode(node) || (name === node.path && !isZip(node))
-  return { name, id: null, key: resolve(isWholeName ? node.path : stemOf(node.path)) }
+  // A hidden file's path does not end in the name that it goes by.
+  const key = isWholeName ? resolve(node.path) : resolve(dirname(node.path), stemOf(node.name))
+  return { name, id: null, key }
 }
