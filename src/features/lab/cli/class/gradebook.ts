@@ -82,7 +82,7 @@ function unreadFilesOf({ unread, otherWork }: Student): readonly Submission[] {
 }
 
 /** Whether a row gives its student's mark, although `limit` kept another of their files from being graded. */
-function settlesMark(row: Row, limit: Limit): boolean {
+export function settlesMark(row: Row, limit: Limit): boolean {
   if (row.unchanged) return false
   // Beside a script that earns a mark, a document or a text is a report about it.
   const mayBeReport = limit === 'no readable script' || limit === 'unclear online text'

@@ -4,7 +4,7 @@ import type { Context } from '../../../../cli/context.ts'
 import { CliError, unwrap } from '../../../../cli/errors.ts'
 import { nameOf, readBytes } from '../../../../cli/input.ts'
 import { showControls } from '../../../../sim/core/input/control-characters.ts'
-import type { Mark } from '../class/gradebook.ts'
+import { type Mark, settlesMark } from '../class/gradebook.ts'
 import type { Student } from '../class/students.ts'
 import { labelOf, notesOf, passedCount, type Row } from '../grade-report.ts'
 import { type Match, matchStudents } from './match.ts'
@@ -57,11 +57,23 @@ export async function prepareSheet(
       `${source} is not Moodle's grading worksheet, or the marks that Canvas, Blackboard or Brightspace exports. In Moodle, export from the assignment's submissions, not from the gradebook: choose "Download grading worksheet", after enabling it under the assignment's feedback types. The file's headings are:${list(sheet.headings)}`,
     )
   const column = findColumn(sheet, heading, source)
-  if (roster.reservedColumns.includes(column))
-    throw new CliError(`The column "${sheet.headings[column]}" is not for marks: the platform fills it in.`)
+  const title = showControls(sheet.headings[column] ?? '')
+  if (roster.isReserved(column))
+    throw new CliError(
+      `The column "${title}" is not for marks: the platform fills it in. Give --column the heading of the assignment's marks.`,
+    )
+  if (roster.hasScale(column))
+    throw new CliError(
+      `The column "${title}" takes a scale, not points. Set the assignment's grade type to Point and download the worksheet again, or use --csv and enter the marks yourself.`,
+    )
   if (column === 0) throw new CliError('The first column cannot be filled. Keep the order of the export.')
 
-  const maximum = roster.maximumOf(column) || undefined
+  const stated = roster.maximumOf(column)
+  if (stated !== null && numberIn(stated) === null && points === undefined)
+    throw new CliError(
+      `${source} gives "${showControls(stated)}" as the maximum of "${title}", and it is not clear which number that is. Give the full mark with --points, without a thousands separator.`,
+    )
+  const maximum = numberIn(stated ?? '') || undefined
   const decimalSign = decimalSignOf(sheet)
   const format = (row: Row): string => String(pointsOf(row, points ?? maximum)).replace('.', decimalSign)
 
@@ -80,7 +92,6 @@ export async function prepareSheet(
     if (points && maximum && points !== maximum)
       context.stderr(`A full mark is ${points}, as --points says. The column's maximum is ${maximum}.\n`)
     context.stderr(describeFilled(filled) + describeRest(results, roster))
-    const title = showControls(sheet.headings[column] ?? '')
     return {
       count: filled.length,
       sentence: `Filled "${title}" in ${filled.length} of ${roster.entries.length} rows.`,
@@ -139,8 +150,14 @@ function doubtAboutZero(result: Result, all: readonly Result[]): string | undefi
 function doubtAboutBetterWork(result: Result, all: readonly Result[]): string | undefined {
   if (!isFilled(result)) return undefined
   const unmatched = all.filter(({ problem, student }) => problem && !student.platform && !student.isExtra)
-  const mayBeBetter = ({ student, row }: Result): boolean =>
-    student.unclearPaths ? !result.row.passed : passedCount(row) > passedCount(result.row)
+  const mayBeBetter = ({ student, row }: Result): boolean => {
+    // A template was read and tested, so it hides nothing better.
+    const limits = [row.unchanged ? null : row.limit, ...student.unread.map(({ obstacle }) => obstacle)]
+    return (
+      passedCount(row) > passedCount(result.row) ||
+      limits.some((limit) => limit && !settlesMark(result.row, limit))
+    )
+  }
   const better = unmatched.find((other) => mayBeBetter(other) && mayBelongTo(other, entryOf(result)))
   return better && `${result.row.file} would get ${result.mark}, but ${workOf(better)} may be theirs too`
 }
@@ -241,8 +258,10 @@ function pointsOf(row: Row, points: number | undefined): number {
 
 /** Follows the numbers that the sheet already has. */
 function decimalSignOf({ rows }: Sheet): string {
-  const count = (pattern: RegExp): number => rows.flat().filter((cell) => pattern.test(cell)).length
-  return count(/^\d+,\d+$/) > count(/^\d+\.\d+$/) ? ',' : '.'
+  const numbers = rows.flat().filter((cell) => numberIn(cell) !== null)
+  const count = (pattern: RegExp): number => numbers.filter((cell) => pattern.test(cell)).length
+  // Three digits after a mark may be thousands.
+  return count(/,(?!\d{3}$)\d+$/) > count(/\.(?!\d{3}$)\d+$/) ? ',' : '.'
 }
 
 function section(title: string, lines: readonly string[]): string {

@@ -1,6 +1,7 @@
 /** Finds the students in the sheet that a learning platform exported. */
 
 import { CliError } from '../../../../cli/errors.ts'
+import { parseNumber } from '../../../../sim/core/input/number-text.ts'
 import type { Platform } from '../class/platforms.ts'
 import { labelOf } from '../grade-report.ts'
 import type { Sheet } from './sheet.ts'
@@ -8,10 +9,12 @@ import type { Sheet } from './sheet.ts'
 export interface Roster {
   readonly platform: Platform
   readonly entries: readonly Entry[]
-  /** The columns that are not for marks, such as the id and the name. */
-  readonly reservedColumns: readonly number[]
-  /** Returns the highest mark of a column, if the sheet states it. */
-  maximumOf(column: number): number | null
+  /** Whether a column is not for marks, as the id, the name and a computed total are not. */
+  isReserved(column: number): boolean
+  /** Whether a column takes the items of a scale, such as Fail and Pass, instead of points. */
+  hasScale(column: number): boolean
+  /** Returns the highest mark of a column as it is written, if the sheet states it. */
+  maximumOf(column: number): string | null
 }
 
 /** A student's row. */
@@ -33,12 +36,17 @@ interface Format {
   /** What the sheet has before an id. */
   readonly idPrefix?: RegExp
   maximumIn(sheet: Sheet, column: number): string | undefined
+  isReadOnly?(sheet: Sheet, column: number): boolean
+  hasScale?(sheet: Sheet, column: number): boolean
 }
 
 /** The word is translated, as are Moodle's headings. */
 const MOODLE_IDENTIFIER = /^(\D+)\d+$/
 /** The heading of a mark ends in the number of its column. */
 const BLACKBOARD_HEADING = /\|\d+$/
+/** Canvas translates "(read only)". */
+const CANVAS_READ_ONLY = /^[(（].+[)）]$/
+const DIGIT = /\p{Nd}/u
 
 /** What the platforms export about a student, besides the id and the name that we match. */
 const RESERVED_HEADINGS = [
@@ -46,7 +54,7 @@ const RESERVED_HEADINGS = [
   ...['Username', 'Email', 'End-of-Line Indicator'], // Brightspace
   ...['Student ID', 'Last Access', 'Availability'], // Blackboard
   ...['ID number', 'Email address', 'Status', 'Group', 'Maximum Grade', 'Grade can be changed'], // Moodle
-  ...['Last modified (submission)', 'Last modified (grade)'],
+  ...['Last modified (submission)', 'Last modified (grade)', 'Scale'],
 ]
 
 /** The first that fits counts. */
@@ -58,11 +66,8 @@ const FORMATS: readonly Format[] = [
       const name = columnsCalled(sheet, 'Student', 'FirstName', 'LastName')
       return id !== undefined && name.length > 0 ? { id, name } : null
     },
-    maximumIn(sheet, column) {
-      const [id = 0] = columnsCalled(sheet, 'ID')
-      // The points possible are in one of the rows without an id.
-      return sheet.rows.find((cells) => !cells[id] && numberIn(cells[column]) !== null)?.[column]
-    },
+    maximumIn: (sheet, column) => canvasCellAbove(sheet, column, DIGIT),
+    isReadOnly: (sheet, column) => canvasCellAbove(sheet, column, CANVAS_READ_ONLY) !== undefined,
   },
   {
     platform: 'Brightspace',
@@ -78,7 +83,7 @@ const FORMATS: readonly Format[] = [
       return { id, name }
     },
     idPrefix: /^#/,
-    maximumIn: ({ headings }, column) => /MaxPoints:([\d.,]+)/.exec(headings[column] ?? '')?.[1],
+    maximumIn: ({ headings }, column) => /MaxPoints:([^\p{L}>]+)/u.exec(headings[column] ?? '')?.[1],
   },
   {
     platform: 'Blackboard',
@@ -92,7 +97,8 @@ const FORMATS: readonly Format[] = [
       const isMoodle = columnsCalled(sheet, 'Identifier', 'ID number').length > 0
       return isMoodle ? null : { id, name: columnsCalled(sheet, 'First Name', 'Last Name') }
     },
-    maximumIn: ({ headings }, column) => /\[[^\]:]+: ([\d.,]+) [^[]*$/.exec(headings[column] ?? '')?.[1],
+    maximumIn: ({ headings }, column) =>
+      /\[[^\]:]+: ([^[\]]*\p{Nd})[^[]*$/u.exec(headings[column] ?? '')?.[1],
   },
   {
     platform: 'Moodle',
@@ -104,6 +110,9 @@ const FORMATS: readonly Format[] = [
     },
     idPrefix: /^\D+/,
     maximumIn: ({ rows }, column) => rows[0]?.[column + 1],
+    // A scale takes the place of the maximum. In any language, each of its items has a line.
+    hasScale: ({ headings, rows }, column) =>
+      headings[column + 1] === 'Scale' || /[\r\n]/.test(rows[0]?.[column + 1] ?? ''),
   },
 ]
 
@@ -112,7 +121,7 @@ const FORMATS: readonly Format[] = [
  * @throws a `CliError` if the export lacks what is needed to find the students.
  */
 export function rosterOf(sheet: Sheet): Roster | null {
-  for (const { platform, columnsIn, idPrefix = '', maximumIn } of FORMATS) {
+  for (const { platform, columnsIn, idPrefix = '', maximumIn, isReadOnly, hasScale } of FORMATS) {
     const columns = columnsIn(sheet)
     if (!columns) continue
     const entries = sheet.rows.flatMap((cells, index) => {
@@ -127,19 +136,31 @@ export function rosterOf(sheet: Sheet): Roster | null {
       const label = name ? labelOf(name, id || null) : id
       return { index, cells, id: id.replace(idPrefix, ''), name, label }
     })
+    const reserved = [columns.id, ...columns.name, ...columnsCalled(sheet, ...RESERVED_HEADINGS)]
     return {
       platform,
       entries,
-      reservedColumns: [columns.id, ...columns.name, ...columnsCalled(sheet, ...RESERVED_HEADINGS)],
-      maximumOf: (column) => numberIn(maximumIn(sheet, column)),
+      isReserved: (column) => reserved.includes(column) || (isReadOnly?.(sheet, column) ?? false),
+      hasScale: (column) => hasScale?.(sheet, column) ?? false,
+      maximumOf(column) {
+        const text = maximumIn(sheet, column) ?? ''
+        return DIGIT.test(text) ? text.trim() : null
+      },
     }
   }
   return null
 }
 
-/** Reads a number with a decimal point or comma. */
-export function numberIn(cell = ''): number | null {
-  return /^\d+([.,]\d+)?$/.test(cell) ? Number(cell.replace(',', '.')) : null
+/** Reads a number of points. `1,000` gives null, because it is 1 in some languages and 1000 in others. */
+export function numberIn(cell: string): number | null {
+  const reading = parseNumber(cell, { fractional: true })
+  return reading.kind === 'value' && reading.value >= 0 ? reading.value : null
+}
+
+/** Canvas describes a column in the rows without an id, such as that of the points possible. */
+function canvasCellAbove(sheet: Sheet, column: number, pattern: RegExp): string | undefined {
+  const [id = 0] = columnsCalled(sheet, 'ID')
+  return sheet.rows.find((cells) => !cells[id] && pattern.test(cells[column] ?? ''))?.[column]
 }
 
 /** Returns the columns that exist, in the order of the `names`. */

@@ -1,7 +1,7 @@
 /** `grade --fill`. The sheets in `exports` are not the platforms' own: they follow their formats, with invented names. */
 import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { STARTER_SCRIPT } from '../../../../../src/sim/script/templates.ts'
 import { TIMEOUT_MS } from '../../../../support/cases.ts'
 import { cli } from '../../../../support/cli.ts'
@@ -137,6 +137,28 @@ test.each([
   for (const path of [first, second]) expect(stderr).toContain(join(path))
 })
 
+test.each<[string, Files, string]>([
+  ['an archive', { 'Student One v2.7z': '7z' }, ''],
+  ['a damaged zip file', { 'Student One v2.zip': 'PK' }, ''],
+  ['a script whose process dies', { 'Student One v2.js': DIES }, ''],
+  [
+    'an archive with notes',
+    { 'Student One v2/a.txt': `My code:\n${ALL}`, 'Student One v2/lab.7z': '7z' },
+    '',
+  ],
+  ['an archive, if every test passes', { 'Student One.js': ALL, 'Student One v2.7z': '7z' }, '100'],
+  ['a report', { 'Student One report.pdf': '%PDF' }, '66.67'],
+  ['someone else’s archive', { 'Eve Adams.7z': '7z' }, '66.67'],
+])(
+  'unmatched work that was not read counts as it would in the student’s folder: %s',
+  async (_, other, mark) => {
+    const files = { 'Student One.js': SIX, 'Student Two.js': SIX, ...other }
+    const { text, stderr } = await fill(MOODLE, files, '--column', 'Grade')
+    expect(text).toBe(MOODLE.replace(/(one@.*?),,/, `$1,${mark},`).replace(/(two@.*?),,/, '$1,66.67,'))
+    expect(/would get 66\.67, but .*One v2.* may be theirs too/.test(stderr)).toBe(mark === '')
+  },
+)
+
 test('a student who only handed in late gets their mark', async () => {
   const files = { [`${ONE}/g.js`]: ALL, 'late/Student Two.js': SIX }
   const { text } = await fill(MOODLE, files, '--column', 'Grade')
@@ -220,6 +242,48 @@ test.each([
   expect(text).toMatch(new RegExp(`One.*,"?${maximum}("|,)`))
 })
 
+describe.each<[string, (maximum: string, mark?: string) => string]>([
+  ['Moodle', (maximum, mark = '') => `ID,Name,Lab,Maximum\nParticipant 1,Ada Berg,"${mark}","${maximum}"`],
+  ['Canvas', (maximum, mark = '') => `Student,ID,Lab\nPoints Possible,,"${maximum}"\nAda Berg,1,"${mark}"`],
+  [
+    'Blackboard',
+    (maximum, mark = '') =>
+      `Last Name,First Name,Username,"Lab [Total Pts: ${maximum} Score] |7"\nBerg,Ada,ab,"${mark}"`,
+  ],
+  [
+    'Brightspace',
+    (maximum, mark = '') =>
+      `OrgDefinedId,Last Name,First Name,"Lab <Numeric MaxPoints:${maximum} Weight:5>"\n#1,Berg,Ada,"${mark}"`,
+  ],
+])('the maximum in %s', (_, sheetWith) => {
+  const fillLab = (sheet: string, script: string, ...flags: string[]) =>
+    fill(sheet, { 'Ada Berg.js': script }, '--column', 'Lab', ...flags)
+
+  test.each([
+    ['1,000.00', '1000'],
+    ['1.000,00', '1000'],
+    ['1\u202f000', '1000'],
+    ["1'000", '1000'],
+    ['100,00', '100'],
+  ])('is read from %s as %s', async (maximum, mark) => {
+    expect((await fillLab(sheetWith(maximum), ALL)).text).toBe(sheetWith(maximum, mark))
+  })
+
+  test.each(['1,000', '1.000', '1,0,0'])('needs --points if it is %s', async (maximum) => {
+    const { text, stderr, code } = await fillLab(sheetWith(maximum), SIX)
+    expect([text, code]).toEqual(['', 2])
+    expect(stderr).toMatch(new RegExp(`"${maximum}".*--points`))
+    expect((await fillLab(sheetWith(maximum), SIX, '--points', '1000')).text).toBe(
+      sheetWith(maximum, '666.67'),
+    )
+  })
+
+  test('may already be in a cell, with a thousands separator', async () => {
+    const { stderr, code } = await fillLab(sheetWith('1,000.00', '1,000.00'), ALL)
+    expect([stderr, code]).toEqual([expect.not.stringContaining('already has'), 0])
+  })
+})
+
 test('namesakes are not said to have handed in nothing, and an unfilled sheet is a failure', async () => {
   const sheet = 'Student,ID,Lab\n"Li, Wei",1,\n"Li, Wei",2,\n'
   const { text, stderr, code } = await fill(sheet, { 'Wei Li.js': ALL }, '--column', 'Lab')
@@ -282,6 +346,11 @@ test.each([
   ['--fill - --column Username', exported('brightspace-export'), /not for marks/],
   ['--fill - --column Student', exported('blackboard-download'), /not for marks/],
   ['--fill - --column Full', MOODLE, /not for marks/],
+  ['--fill - --column Current', CANVAS, /"Current Score" is not for marks/],
+  ['--fill - --column Current --points 9', CANVAS.replace('read only', 'solo lectura'), /not for marks/],
+  ['--fill - --column Grade', 'Identifier,Full name,Grade,Scale\nParticipant 1,A,,Done', /a scale.*--csv/],
+  ['--fill - --column Bew --points 2', 'ID,Name,Bewertung,Skala\nTeilnehmer/in1,A,,"1\n2"', /a scale/],
+  ['--fill - --column Scale', 'Identifier,Full name,Grade,Scale\nParticipant 1,A,,Done', /not for marks/],
   ['--fill - --column Lab', 'Name,Lab\nAda,\n', /is not Moodle's grading worksheet/],
   ['--fill - --column Lab', 'Login,Name,Lab\nab12,Ada,\ncd13,Bob,\n', /is not Moodle's/],
   ['--fill - --column Lab', 'First name,ID number,Username,Lab\nAda,1,ab,-\n', /Download grading worksheet/],
