@@ -32,6 +32,8 @@ const TEXT = {
     pointerEvents: 'none',
   },
   '.cm-scroller': { ...CODE_FONT, overflow: 'auto', lineHeight: LINE_HEIGHT },
+  // Page breaks make the text taller than its box, which would then cut off the last lines.
+  '@media print': { '.cm-scroller': { overflow: 'visible' } },
   code: CODE_FONT,
   '.cm-content': { paddingBlock: 'var(--space-2) var(--space-6)', caretColor: 'var(--ink)' },
   '.cm-line': { paddingInline: 'var(--space-3)' },
