@@ -127,7 +127,7 @@ export function createRouter(browser: Window): Router {
   function arrive(next: Route): void {
     // On a phone the whole document scrolls.
     browser.scrollTo(0, 0)
-    store.set({ ...next, navigations: store.get().navigations + 1 })
+    store.set({ without: undefined, ...next, navigations: store.get().navigations + 1 })
   }
 
   function writeRoute(next: Route, method: HistoryMethod): void {

@@ -83,6 +83,8 @@ test('a worksheet’s link opens the same sheet, and a seed that is only typed i
   await expect(titles).toHaveText(shown)
 
   await titles.first().getByRole('link').click()
+  await page.getByRole('link', { name: 'Exercise worksheet' }).click(WAIT)
+  await expect(titles, 'another link to the worksheet has no such choices').toHaveCount(9, WAIT)
   expect(page.url()).not.toContain('without')
 })
 

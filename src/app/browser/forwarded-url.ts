@@ -2,7 +2,18 @@
 import { linkKindOf, undoForwarding } from '../../session/share/link.ts'
 
 /** The query parameters that the page reads. Others may be a host's signature, and must stay as they are. */
-const PARAMETERS = ['page', 'lesson', 'at', 'embed', 'hide', 'locale', 'theme', 'budget', 'workers']
+const PARAMETERS = [
+  'page',
+  'lesson',
+  'at',
+  'without',
+  'embed',
+  'hide',
+  'locale',
+  'theme',
+  'budget',
+  'workers',
+]
 
 /** Returns the URL with its query as it was shared. The fragment's reader deals with the rest. */
 export function repairUrl(href: string): string {

@@ -211,3 +211,11 @@ test('a mutated link of any kind is read or refused, and never throws', () => {
     expect(read.ok ? 'read' : read.error.code).toMatch(/^(read|link-cut-short|link-damaged)$/)
   }
 })
+
+test.each(['key.', 'key)', 'key%252Cendgame'])(
+  'a worksheet without %s still leaves out its key',
+  (without) => {
+    const { searchParams } = new URL(repairUrl(`https://example.org/?page=worksheet&at=7&without=${without}`))
+    expect(searchParams.get('without').split(',')).toContain('key')
+  },
+)
