@@ -396,3 +396,34 @@ test('on a small phone, the way back and the clock are shown whole', async ({ pa
   const overflows = () => parts.evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth))
   await expect.poll(overflows).toEqual([0, 0, 0])
 })
+
+test('after a reload, a clock offset comes back with its own logs, also if they are added in steps', async ({
+  page,
+}) => {
+  page.on('dialog', (dialog) => dialog.accept())
+  const logOf = (host, time) => ({
+    name: `${host}.log`,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(`${host}:\n2025/03/04 ${time} [INFO] serf: EventMemberFailed: db 10.0.0.2`),
+  })
+  const summary = page.locator('.import-summary')
+  const offset = summary.getByLabel('Clock offset of web-2')
+  async function openInSteps(time) {
+    await openPage(page, '/?at=logs')
+    await page.locator('.logs-form input[type=file]').setInputFiles(logOf('web-1', '09:00:02'))
+    await summary.getByText('Hosts and clocks').click()
+    await summary.locator('input[type=file]').setInputFiles(logOf('web-2', time))
+    await expect(summary.getByRole('heading')).toContainText('2 hosts')
+    if (!(await offset.isVisible())) await summary.getByText('Hosts and clocks').click()
+  }
+  await openInSteps('09:00:02')
+  await offset.fill('1 s')
+  await offset.press('Enter')
+  await expect(summary).toContainText('09:00:03')
+  await page.reload()
+  await openInSteps('09:00:01')
+  await expect(offset, 'another log of the same size').toHaveAttribute('aria-valuenow', '0')
+  await page.reload()
+  await openInSteps('09:00:02')
+  await expect(offset).toHaveAttribute('aria-valuenow', '1000')
+})

@@ -9,13 +9,15 @@ import type { Corrections } from '../incident.ts'
 import type { TimeDoubt } from '../time/doubts.ts'
 import type { Analysis } from '../worker/calls.ts'
 import { type LogReader, startLogReader } from '../worker/read-in-worker.ts'
-import { createKeptCorrections } from './kept-corrections.ts'
+import { keepCorrections, keyOfIncident, takeCorrections } from './kept-corrections.ts'
 
 /** The files and the worker from which an incident is rebuilt after each correction. */
 interface LogSource {
   /** Empty if the source is a `saved` incident. */
   readonly files: readonly File[]
   readonly saved?: Incident
+  /** Identifies the logs after a reload. */
+  readonly key: string
   readonly reader: LogReader
   /** The user's latest corrections. The incident on screen may not have them yet. */
   corrections: Corrections
@@ -36,7 +38,7 @@ export function importOf(page: Page, incident: Incident): ImportedLogs | null {
 /** Builds an incident with the source's corrections. Resolves to null if the worker has failed. */
 export async function incidentFrom(page: Page, source: LogSource): Promise<Incident | null> {
   const { reader, corrections } = source
-  page.feature(createKeptCorrections).keep(source, corrections)
+  keepCorrections(source.key, corrections)
   const analysis = await reader.build(corrections)
   if (analysis) page.feature(createImports).set(analysis.incident, { ...analysis, source, corrections })
   return analysis?.incident ?? null
@@ -123,9 +125,9 @@ export async function showImport(page: Page, source: LogSource, built: Incident)
 export async function showSaved(
   page: Page,
   saved: Incident,
-  corrections = page.feature(createKeptCorrections).take({ files: [], saved }),
+  corrections = takeCorrections(page, keyOfIncident(saved)),
 ): Promise<void> {
-  const source = { files: [], saved, reader: startLogReader(), corrections }
+  const source = { files: [], saved, key: keyOfIncident(saved), reader: startLogReader(), corrections }
   await source.reader.keep(saved)
   const incident = await incidentFrom(page, source)
   await (incident ? showImport(page, source, incident) : showIncident(page, saved))

@@ -14,7 +14,7 @@ import { describeRefusal } from '../describe.ts'
 import type { Refused } from '../read.ts'
 import { startLogReader } from '../worker/read-in-worker.ts'
 import { importOf, incidentFrom, showImport } from './imported-logs.ts'
-import { createKeptCorrections } from './kept-corrections.ts'
+import { keyOfFiles, takeCorrections } from './kept-corrections.ts'
 import { pastedFile } from './log-request.ts'
 import { QuotedLines } from './quoted-lines.tsx'
 
@@ -136,8 +136,9 @@ function useReading(files: readonly File[] | null): Reading {
       // When files are added to the open ones, the user's answers about those still apply.
       const open = page.run.incident && importOf(page, page.run.incident)?.source
       const isAdded = open && !open.saved && open.files.every((file) => files.includes(file))
-      const corrections = isAdded ? open.corrections : page.feature(createKeptCorrections).take({ files })
-      const source = { files, reader, corrections }
+      const key = await keyOfFiles(files)
+      const corrections = { ...(isAdded && open.corrections), ...takeCorrections(page, key) }
+      const source = { files, key, reader, corrections }
       const incident = await incidentFrom(page, source)
       if (incident === null) return fail('unreadable')
       isShown = true
