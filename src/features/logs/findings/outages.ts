@@ -81,10 +81,10 @@ interface Rules {
   /** Whether a line repeats its observer's earlier one too late to be about the same failure. */
   isRepeat(observer: number, afterMs: number): boolean
   /**
-   * Whether the observer's log would show a return at this time: it goes on, and has joins. Loki logs none, and people
-   * filter logs.
+   * Whether an observer's log would show a return at `timeMs`: it has joins, and the process that reached the verdict
+   * goes on logging. Loki logs no joins, and people filter logs.
    */
-  wouldLogReturn(observer: number, timeMs: number): boolean
+  wouldLogReturn(observer: number, verdictMs: number, timeMs: number): boolean
   /** Whether the line is its observer's first about the member since the observer started. */
   isIntroduction(step: Indexed): boolean
   startsOf(member: number): readonly Indexed[]
@@ -115,8 +115,10 @@ function rulesOf({ system, members }: Incident, events: readonly Indexed[]): Rul
     impliesReturn: (step) => family === 'memberlist' && (step.kind === 'suspect' || isLoggedOnce(step)),
     // An observer that stands for several hosts logs one failure once for each of them.
     isRepeat: (observer, afterMs) => afterMs > (members[observer]?.merged ? TOGETHER_MS : MIN_REPEAT_MS),
-    wouldLogReturn: (observer, timeMs) =>
-      loggingJoins.has(observer) && (members[observer]?.logEndMs ?? -Infinity) - timeMs > MIN_REPEAT_MS,
+    wouldLogReturn: (observer, verdictMs, timeMs) =>
+      loggingJoins.has(observer) &&
+      !firstBetween(starts.get(observer), verdictMs) &&
+      (members[observer]?.logEndMs ?? -Infinity) - timeMs > MIN_REPEAT_MS,
     isIntroduction: (step) => introductions?.has(step) ?? false,
     startsOf: (member) => starts.get(member) ?? [],
   }
@@ -233,7 +235,7 @@ function cutIntoOutages(timeline: readonly Indexed[], rules: Rules): Draft[] {
 function outlasts({ retractions, verdicts }: Draft, refutation: Indexed, rules: Rules): boolean {
   return (
     retractions.size > 0 ||
-    [...verdicts.keys()].some((observer) => rules.wouldLogReturn(observer, refutation.timeMs))
+    [...verdicts].some(([observer, ms]) => rules.wouldLogReturn(observer, ms, refutation.timeMs))
   )
 }
 

@@ -205,7 +205,9 @@ function returnDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt |
     for (const [index, outage] of own.entries()) {
       if (outage.ending !== 'came-back' || outage.hasRefuted || outage.isPlanned) continue
       const [back] = linesOf(outage, 'live', reading)
-      if (!back?.line) continue
+      const { logStartMs = Infinity, logEndMs = -Infinity } = reading.incident.members[outage.member] ?? {}
+      // Only a log that covers the return can show that there was no refutation.
+      if (!back?.line || back.timeMs <= logStartMs || back.timeMs >= logEndMs) continue
       const distanceMs = ({ timeMs }: LoggedEvent): number => Math.abs(timeMs - back.timeMs)
       const refutations = [own[index - 1], own[index + 1]].flatMap((one) => refutationsIn(one, reading))
       const nearest = largest(refutations, (one) => -distanceMs(one))

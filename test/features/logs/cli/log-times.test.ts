@@ -333,7 +333,7 @@ describe('the evidence of a wrong clock', () => {
   describe('may be a return without a refutation of its own', () => {
     const refuted = {
       alder: [at('09:10:00', 'Failed'), at('09:10:01', 'Join')],
-      cedar: [refute('09:10:01', 'alder')],
+      cedar: [refute('09:10:01', 'alder'), '2026-03-04T09:11:00Z [INFO] agent: Synced node info'],
     }
     const late = [at('09:10:04', 'Failed'), at('09:10:05', 'Join')]
 
@@ -347,7 +347,11 @@ describe('the evidence of a wrong clock', () => {
     })
 
     test.each([
-      ['it is refuted too', { birch: late, cedar: [...refuted.cedar, refute('09:10:05', 'birch')] }],
+      [
+        'it is refuted too',
+        { birch: late, cedar: refuted.cedar.toSpliced(1, 0, refute('09:10:05', 'birch')) },
+      ],
+      ['the member’s log ends before it', { birch: late, cedar: refuted.cedar.slice(0, 1) }],
       ['the refutation is long past', { birch: [at('09:10:30', 'Failed'), at('09:10:31', 'Join')] }],
     ])('unless %s', async (_, hosts) => {
       expect((await read({ ...refuted, ...hosts })).outages).toHaveLength(2)
@@ -397,6 +401,10 @@ describe('with right clocks', () => {
     test.each([
       ['ends before it', [joined, failed]],
       ['has no joins', [failed, later]],
+      [
+        'goes on only after a restart',
+        [joined, failed, at('12:00:00', 'Join', 'alder'), at('12:00:01', 'Join')],
+      ],
     ])('ends the outage if the accuser’s log %s', async (_, alder) => {
       expect(await outagesWith(alder)).toMatchObject([{ ending: 'refuted', durationMs: 5000 }])
     })
