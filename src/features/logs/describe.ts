@@ -215,7 +215,10 @@ export function describeRefusal(refusal: LogRefusal, { logFindings }: Messages):
     case 'line-too-long':
       return errors[refusal.code](refusal.file, refusal.maximum)
     case 'garbled-name':
+    case 'cut-line':
       return errors[refusal.code](refusal.file, refusal.line)
+    case 'nested-records':
+      return errors[refusal.code](refusal.file, refusal.line, refusal.filter)
     case 'no-times':
       return errors[refusal.code](refusal.lines)
     case 'no-events': {

@@ -25,6 +25,7 @@ import { createEntryReader, type Entry, isLogLine } from './text/entries.ts'
 import { isStream, writersOfStreams } from './text/labels.ts'
 import { detach, type LogFile, MAX_STORED_LINE_LENGTH, readLines, storedLine } from './text/lines.ts'
 import { createRedactor } from './text/redact.ts'
+import { filterForRecordsIn, hasCutName, hidesMessage } from './text/unreadable.ts'
 import { createActivityReader, type Stamp } from './time/activity.ts'
 import type { ClockStep } from './time/clock-steps.ts'
 import { type DatedFile, type UndecidedDates, withDateOrder } from './time/date-order.ts'
@@ -120,7 +121,7 @@ export async function readLogs(
     const orders = new Set<DateOrder>()
     const activity = createActivityReader()
     const maskKeys = createKeyMasker(mayHaveMessage)
-    let [lines, usedLines, untimedLines] = [0, 0, 0]
+    let [lineNumber, lines, usedLines, untimedLines] = [0, 0, 0, 0]
     let hasLogLine = false
 
     function addEntry({ statements, heading, section, number, lineCount, text }: Entry): void {
@@ -146,6 +147,7 @@ export async function readLogs(
         // Every byte of a code page reads as U+FFFD, so different members could get the same name.
         if ([self, subject, accuser].some((member) => member?.includes('\ufffd')))
           throw new LogError({ code: 'garbled-name', file: name, line: number })
+        if (hasCutName(statement)) throw new LogError({ code: 'cut-line', file: name, line: number })
         const names = {
           label: intern(label),
           self: intern(self),
@@ -169,13 +171,19 @@ export async function readLogs(
     }
 
     sampler.startFile(name)
-    const entries = createEntryReader(addEntry, activity.push, sampler.push)
+    const entries = createEntryReader(addEntry, activity.push, (unread) => {
+      if (hidesMessage(unread.text)) throw new LogError({ code: 'cut-line', file: name, line: unread.number })
+      sampler.push(unread)
+    })
     const table = createTableReader((text, host) => {
       hasLogLine ||= isLogLine(text)
       entries.push(text, host)
     })
     await readLines(file, limits, {
       onLine(text, isPadding) {
+        lineNumber++
+        const filter = filterForRecordsIn(text)
+        if (filter) throw new LogError({ code: 'nested-records', file: name, line: lineNumber, filter })
         if (!isPadding && ++lines <= SNIFFED_LINES)
           sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
         const order = dateOrderIn(text)

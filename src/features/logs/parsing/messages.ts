@@ -156,8 +156,11 @@ const REDIS: readonly Row[] = [
     { keyword: ' reported node ' },
   ],
   ['Marking node {subject}{(alias)} as failing', 'dead', { keyword: ' as failing' }],
-  // An id has 40 digits. A shorter one at the end of the line was cut off, and would count as another member.
-  ['FAIL message received from {accuser}{(name)} about (?![0-9a-f]{1,39}$){subject}{end}{(alias)}', 'dead'],
+  // An id has 40 digits. A shorter one was cut off or wrapped, and would count as another member.
+  [
+    'FAIL message received from {accuser}{(name)} about (?![0-9a-f]{1,39}(?:$| [0-9a-f])){subject}{end}{(alias)}',
+    'dead',
+  ],
   ['Clear FAIL state for node {subject}{(alias)}:', 'live'],
   ['Connection with Node {subject}{(alias)} at {…} failed', 'tcp-failed'],
   ['Cluster state changed: fail', 'cluster-down'],

@@ -210,6 +210,10 @@ export const zhLogFindings = (format: Format): Messages => {
           `${file} 中有一行超过 ${number(maximum)} 个字符。日志应当每行一条记录。`,
         'garbled-name': (file, line) =>
           `${file} 第 ${line} 行的成员名不是 UTF-8 编码。请用编辑器打开文件，另存为 UTF-8。`,
+        'cut-line': (file, line) =>
+          `${file} 第 ${line} 行似乎与成员有关，但被分页器截断了。请不经分页器重新保存日志，例如使用 journalctl --no-pager。`,
+        'nested-records': (file, line, filter) =>
+          `${file} 第 ${line} 行的 JSON 含有多条记录。请让每条记录各占一行，例如使用 jq -c '${filter}'。`,
         'not-text': (file) => `${file} 不是文本。二进制的 journal 请先用 journalctl 导出。`,
         archive: (file) => `${file} 是压缩包，请先解压。只能读取纯文本或 gzip 格式的日志。`,
         'damaged-gzip': (file) => `${file} 是损坏或不完整的 gzip 文件。可以先用 gunzip 解出完好的部分。`,
