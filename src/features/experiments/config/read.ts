@@ -21,6 +21,7 @@ import { namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
 import { findTemplated } from './templates.ts'
 import {
+  findEnvFile,
   findFlagInExpression,
   findInclude,
   findOperator,
@@ -161,6 +162,7 @@ export function readConfig(input: string, chosenId?: string): Config {
     ...findVariableBlock(entries, original),
     ...findOtherDetector(detected, entries, code, wrapper),
     ...findInclude(detected, written, lines),
+    ...findEnvFile(detected, written, lines),
     ...findOperator(lines),
   )
   // A variable may turn out not to matter: see `errorsFor`.

@@ -105,6 +105,21 @@ export function findInclude(
   return line > 0 && isAffected ? [{ code: 'include', line }] : []
 }
 
+/** As in Compose, `docker run` and Kubernetes. */
+const ENV_FILE = /(?:\benv_file|\benvFrom):(?! *\[ *\])|--env-file\b/
+
+/** Redis's images take the timeout from a variable, so a file of variables may set it unless the text does. */
+export function findEnvFile(
+  systems: readonly System[],
+  written: readonly Written[],
+  lines: readonly string[],
+): readonly ConfigError[] {
+  const line = lines.findIndex((one) => ENV_FILE.test(one)) + 1
+  const isAffected =
+    systems.some(({ id }) => id === 'redis') && written.every(({ system }) => system.id !== 'redis')
+  return line > 0 && isAffected ? [{ code: 'include', line }] : []
+}
+
 /** Valkey's own operator writes its timeout after the user's settings. */
 const VALKEY_OPERATOR = /^apiVersion: ["']?valkey\.io\//
 

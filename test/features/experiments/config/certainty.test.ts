@@ -316,3 +316,14 @@ test.each(FORMS)('the advice for %s in the form of %j is read back', (id, text) 
     expect({ ...defaultSettings(read, LOCAL_REGISTRY), ...settingsOf(again, read) }).toEqual(settings)
   }
 })
+
+test('a file of variables may hold Redis’s timeout, unless the text gives it', () => {
+  const compose = (...lines) =>
+    ['services:', '  redis:', '    image: bitnami/redis-cluster', ...lines.map((line) => `    ${line}`)].join(
+      '\n',
+    )
+  const errorsIn = (...lines) => readConfig(compose(...lines), 'redis').errors
+  expect(errorsIn('env_file: redis.env')).toEqual([{ code: 'include', line: 4 }])
+  expect(errorsIn('env_file: redis.env', 'environment:', '  - REDIS_CLUSTER_NODE_TIMEOUT=5000')).toEqual([])
+  expect(errorsIn('env_file: []')).toEqual([])
+})
