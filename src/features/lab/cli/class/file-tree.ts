@@ -49,8 +49,8 @@ const CLUTTER = /^(\._|\.(?! |.*_assignsubmission_)|(__MACOSX|node_modules|Thumb
 /** iCloud leaves `.gossip.js.icloud` in place of a file that it has not downloaded. `._` begins macOS's metadata. */
 const PLACEHOLDER = /^\.(?!_).+\.icloud$/
 /** A hidden script or archive, but not a tool's own, such as `._gossip.js`, `.eslintrc.js` or `.pnp.cjs`. */
-const HIDDEN_WORK = /^\.(?![_#]|pnp\.).*(?<!rc|\.config)\.([cm]?js|zip|7z|rar|tar|t?gz)$/i
-const DOCUMENT = /\.(pdf|docx?|odt|png|jpe?g)$/i
+const HIDDEN_WORK = /^\.(?![_#]|pnp\.|pnpmfile\.).*(?<!rc|\.config)\.([cm]?js|zip|7z|rar|tar|t?gz)$/i
+const DOCUMENT = /\.(pdf|docx?|od[pst]|pages|md|pptx?|key|xlsx?|csv|png|jpe?g|gif|heic|mov|mp4)$/i
 
 /** Gives hidden work its ordinary name, so that it finds its student, and counts there as a file that was not read. */
 function revealed(file: FileNode): FileNode {

@@ -98,7 +98,7 @@ const FORMATS: readonly Format[] = [
       return isMoodle ? null : { id, name: columnsCalled(sheet, 'First Name', 'Last Name') }
     },
     maximumIn: ({ headings }, column) =>
-      /\[[^\]:]+: ([^[\]]*\p{Nd})[^[]*$/u.exec(headings[column] ?? '')?.[1],
+      /\[[^\]:]+: ([^[\]\p{Nd}]*\p{Nd}[^\p{L}[\]]*)[^[]*$/u.exec(headings[column] ?? '')?.[1],
   },
   {
     platform: 'Moodle',

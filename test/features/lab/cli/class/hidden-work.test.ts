@@ -46,6 +46,8 @@ describe.each<[string, (files: Files) => string]>([
 
   test.each([
     ['.report.pdf.icloud', ICLOUD],
+    ['.README.md.icloud', ICLOUD],
+    ['.demo.mov.icloud', ICLOUD],
     ['report.pdf', LFS],
   ])('the placeholder %s counts as a report', async (name, content) => {
     expect((await fill({ [name]: content })).cell).toBe('')
@@ -54,7 +56,15 @@ describe.each<[string, (files: Files) => string]>([
 
   test('clutter changes no mark, and is not mentioned', async () => {
     const names = [
-      ...['.DS_Store', '._g.js', '._.g.js.icloud', '..DS_Store.icloud', '.#g.js', '.g.js.swp'],
+      ...[
+        '.DS_Store',
+        '._g.js',
+        '._.g.js.icloud',
+        '..DS_Store.icloud',
+        '.#g.js',
+        '.pnpmfile.cjs',
+        '.g.js.swp',
+      ],
       ...['.git/HEAD', '.gitignore', '.eslintrc.js', '.prettierrc.cjs', '.jest.config.js', '.pnp.cjs'],
     ]
     const clutter = Object.fromEntries(names.map((name) => [name, 'module.exports = { memberList: true }']))

@@ -401,3 +401,8 @@ test('in Blackboard, a file that is named by a user name fills that row', async 
   const { text } = await fill(sheet, { 'stwo.js': ALL, 'nobody.js': SIX }, '--column', 'Gossip lab')
   expect(text).toBe(sheet.replace('"Yes",""', '"Yes","10"'))
 })
+
+test('a number in the name of Blackboard’s grading schema is not part of the maximum', async () => {
+  const sheet = 'Last Name,First Name,Username,"Lab [Total Pts: 100 UG Scale 2024] |7"\nBerg,Ada,ab,'
+  expect((await fill(sheet, { 'ab.js': ALL, 'cd.js': SIX }, '--column', 'Lab')).text).toBe(`${sheet}100`)
+})
