@@ -70,10 +70,19 @@ function ansibleBranches(code: string): Branch[] {
 }
 
 function chainsIn(code: string, chain: RegExp): Branch[] {
-  return Array.from(code.matchAll(chain), ({ 0: { length }, index }) => ({
-    start: index,
-    end: index + length,
-  }))
+  return Array.from(code.matchAll(chain), ({ 0: command, index }) => {
+    const before = code.slice(Math.max(0, index - 1000), index).replace(/^[\s\S]*\n/, '')
+    const end = command.search(closerOf(before))
+    return { start: index, end: index + (end < 0 ? command.length : end) }
+  })
+}
+
+/** A chain ends with the string or the expression in which it began, as a health check's does in a line of JSON. */
+function closerOf(before: string): RegExp {
+  const unclosed = before.replace(/\\.|"(?:\\.|[^"\\])*"|`[^`]*`|\{\{.*?\}\}/g, '')
+  if (unclosed.includes('`')) return /`/
+  if (unclosed.includes('{{')) return /\}\}/
+  return unclosed.includes('"') ? /(?<!\\)"/ : /$/
 }
 
 /** Returns the branches of a template, a shell script or an Ansible playbook. */

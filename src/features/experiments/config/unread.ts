@@ -107,17 +107,28 @@ export function findInclude(
 
 /** As in Compose, `docker run` and Kubernetes. */
 const ENV_FILE = /(?:\benv_file|\benvFrom):(?! *\[ *\])|--env-file\b/
+const BITNAMI_REDIS = /bitnami\w*\/(?:redis|valkey)/
 
-/** Redis's images take the timeout from a variable, so a file of variables may set it unless the text does. */
+/** Bitnami's images take Redis's timeout from a variable, so a file of variables may set it unless the text does. */
 export function findEnvFile(
   systems: readonly System[],
   written: readonly Written[],
   lines: readonly string[],
 ): readonly ConfigError[] {
-  const line = lines.findIndex((one) => ENV_FILE.test(one)) + 1
+  const line =
+    lines.findIndex((one, index) => ENV_FILE.test(one) && BITNAMI_REDIS.test(blockAround(lines, index))) + 1
   const isAffected =
     systems.some(({ id }) => id === 'redis') && written.every(({ system }) => system.id !== 'redis')
   return line > 0 && isAffected ? [{ code: 'include', line }] : []
+}
+
+/** Returns the service or the container that a line belongs to, by its indentation. */
+function blockAround(lines: readonly string[], index: number): string {
+  const indent = lines[index]?.search(/\S/) ?? 0
+  const isOutside = (line: string): boolean => line.trim() !== '' && line.search(/\S/) < indent
+  const start = lines.findLastIndex((line, at) => at < index && isOutside(line))
+  const end = lines.findIndex((line, at) => at > index && isOutside(line))
+  return lines.slice(Math.max(0, start), end < 0 ? undefined : end).join('\n')
 }
 
 /** Valkey's own operator writes its timeout after the user's settings. */

@@ -326,4 +326,19 @@ test('a file of variables may hold Redis’s timeout, unless the text gives it',
   expect(errorsIn('env_file: redis.env')).toEqual([{ code: 'include', line: 4 }])
   expect(errorsIn('env_file: redis.env', 'environment:', '  - REDIS_CLUSTER_NODE_TIMEOUT=5000')).toEqual([])
   expect(errorsIn('env_file: []')).toEqual([])
+  const app = ['  app:', '    image: shop', '    env_file: .env'].join('\n')
+  expect(readConfig(`${compose()}\n${app}`, 'redis').errors, 'another service’s').toEqual([])
+})
+
+test.each([
+  '{"healthCheck":["CMD-SHELL","redis-cli ping || exit 1"],"command":["redis-server","--cluster-node-timeout","5000"]}',
+  "docker run redis:${{ matrix.v || '7' }} redis-server --cluster-node-timeout 5000",
+  'redis-server --cluster-announce-ip `hostname -i || echo x` --cluster-node-timeout 5000',
+  'redis-server --requirepass "a||b" --cluster-node-timeout 5000',
+])('a condition ends with its string or expression: %s', (text) => {
+  expect(outcome(text)).toBe(outcome('redis-server --cluster-node-timeout 5000'))
+})
+
+test('a condition inside a string still governs the rest of it', () => {
+  expect(outcome('sh -c "redis-cli ping || redis-server --cluster-node-timeout 5000"')).toBe('conditional@1')
 })
