@@ -17,7 +17,11 @@ export type LogRefusal =
   | { readonly code: 'too-large' | 'too-many-members' | 'too-many-events'; readonly maximum: number }
   | { readonly code: 'line-too-long'; readonly file: string; readonly maximum: number }
   | { readonly code: 'not-text' | 'archive' | 'damaged-gzip'; readonly file: string }
-  | { readonly code: 'garbled-name' | 'cut-line'; readonly file: string; readonly line: number }
+  | {
+      readonly code: 'garbled-name' | 'cut-line' | 'wrapped-name'
+      readonly file: string
+      readonly line: number
+    }
   /** `filter` is the `jq` filter that selects the records. */
   | { readonly code: 'nested-records'; readonly file: string; readonly line: number; readonly filter: string }
   | { readonly code: 'no-times'; readonly lines: number }

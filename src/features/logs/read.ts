@@ -25,7 +25,7 @@ import { createEntryReader, type Entry, isLogLine } from './text/entries.ts'
 import { isStream, writersOfStreams } from './text/labels.ts'
 import { detach, type LogFile, MAX_STORED_LINE_LENGTH, readLines, storedLine } from './text/lines.ts'
 import { createRedactor } from './text/redact.ts'
-import { filterForRecordsIn, hasCutName, hidesMessage } from './text/unreadable.ts'
+import { filterForRecordsIn, isCutOff, type OpenName, wrappedAmong } from './text/unreadable.ts'
 import { createActivityReader, type Stamp } from './time/activity.ts'
 import type { ClockStep } from './time/clock-steps.ts'
 import { type DatedFile, type UndecidedDates, withDateOrder } from './time/date-order.ts'
@@ -84,6 +84,8 @@ export type LogsResult = { readonly ok: true; readonly value: Logs } | Refused
 /** A file's system is recognised from its membership lines, or else from this many lines at its start. */
 const SNIFFED_LINES = 500
 const MAX_UNTIMED_KEPT = 1000
+/** This much of the next line is searched for the rest of a name. */
+const MAX_NAME_REST = 100
 const PROGRESS_STEP_BYTES = 1 << 20
 
 /** Rejects only if a file's stream fails. */
@@ -102,6 +104,7 @@ export async function readLogs(
   const summaries: FileSummary[] = []
   const dated: (Omit<DatedFile, 'others'> & { readonly name: string })[] = []
   const untimed: Logs['untimed'][number][] = []
+  const openNames: OpenName[] = []
   const sampler = createLineSampler()
   const writers = new Map<string, NamedWriter>()
   let [readBytes, reportedBytes, unpackedBytes, recordCount, reconnectCount] = [0, 0, 0, 0, 0]
@@ -124,7 +127,7 @@ export async function readLogs(
     let [lineNumber, lines, usedLines, untimedLines] = [0, 0, 0, 0]
     let hasLogLine = false
 
-    function addEntry({ statements, heading, section, number, lineCount, text }: Entry): void {
+    function addEntry({ statements, heading, section, number, lineCount, text, below }: Entry): void {
       const [{ time, kind, detail, subject }] = statements as [LogRecord]
       // Serf repeats its reconnects for days. They rarely give an event, so they must not get a log refused.
       const isReconnect = detail === 'already-dead'
@@ -147,7 +150,9 @@ export async function readLogs(
         // Every byte of a code page reads as U+FFFD, so different members could get the same name.
         if ([self, subject, accuser].some((member) => member?.includes('\ufffd')))
           throw new LogError({ code: 'garbled-name', file: name, line: number })
-        if (hasCutName(statement)) throw new LogError({ code: 'cut-line', file: name, line: number })
+        for (const cut of [self, subject, accuser])
+          if (cut && below && text.endsWith(cut))
+            openNames.push({ name: cut, continued: cut + below.slice(0, MAX_NAME_REST), line })
         const names = {
           label: intern(label),
           self: intern(self),
@@ -171,10 +176,7 @@ export async function readLogs(
     }
 
     sampler.startFile(name)
-    const entries = createEntryReader(addEntry, activity.push, (unread) => {
-      if (hidesMessage(unread.text)) throw new LogError({ code: 'cut-line', file: name, line: unread.number })
-      sampler.push(unread)
-    })
+    const entries = createEntryReader(addEntry, activity.push, sampler.push)
     const table = createTableReader((text, host) => {
       hasLogLine ||= isLogLine(text)
       entries.push(text, host)
@@ -182,6 +184,7 @@ export async function readLogs(
     await readLines(file, limits, {
       onLine(text, isPadding) {
         lineNumber++
+        if (isCutOff(text)) throw new LogError({ code: 'cut-line', file: name, line: lineNumber })
         const filter = filterForRecordsIn(text)
         if (filter) throw new LogError({ code: 'nested-records', file: name, line: lineNumber, filter })
         if (!isPadding && ++lines <= SNIFFED_LINES)
@@ -224,6 +227,8 @@ export async function readLogs(
     if (error instanceof LogError) return { ok: false, error: error.refusal }
     throw error
   }
+  const wrapped = wrappedAmong(openNames, members)?.line
+  if (wrapped) return { ok: false, error: { code: 'wrapped-name', file: wrapped.file, line: wrapped.number } }
   const hasRoom = new Set([...members, ...reconnected]).size <= limits.members
   const isKept = ({ detail }: LogRecord): boolean => hasRoom || detail !== 'already-dead'
   const sampled = groupBy(sampler.end(), ({ line }) => line.file)

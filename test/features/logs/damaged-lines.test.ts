@@ -36,15 +36,31 @@ test.each([
   }
 })
 
+test('a long remark above wrapped lines changes nothing', async () => {
+  const wrapped = CONSUL.flatMap((line) => line.match(/.{1,83}/g))
+  const remark = 'Here is the log of our first server, from the morning on which one of the others went away'
+  expect(await outagesIn([remark, ...wrapped])).toEqual(await outagesIn(CONSUL))
+})
+
+test('a name that stays cut in two is refused', async () => {
+  const down = (name) => `2027-01-05T10:08:00.000Z [INFO] serf: EventMemberFailed: ${name}`
+  const { stderr, code } = await run([down('ce'), 'dar <redacted>', ...CONSUL])
+  expect(stderr).toMatch(/cuts a member’s name in two .* line 1 /)
+  expect(code).toBe(2)
+})
+
 describe('a line that a pager has cut off', () => {
-  test.each(['serf: EventMemberJoin: ced>', 'memberlist: Suspect cedar has fa>', 'serf: EventMem>', 'se>'])(
-    'is refused if it ends in "%s"',
-    async (message) => {
-      const { stderr, code } = await run([...CONSUL, consul('08:00', message)])
-      expect(stderr).toMatch(/Line 7 .*a pager has cut it off.*--no-pager/)
-      expect(code).toBe(2)
-    },
-  )
+  test.each([
+    'serf: EventMemberJoin: ced>',
+    'memberlist: Suspect cedar has fa>',
+    'serf: EventMem>',
+    'serf: EventMemberJoin: cedar 10.0.>',
+    'se>',
+  ])('is refused if it ends in "%s"', async (message) => {
+    const { stderr, code } = await run([...CONSUL, consul('08:00', message)])
+    expect(stderr).toMatch(/Line 7 .*a pager has cut it off.*--no-pager/)
+    expect(code).toBe(2)
+  })
 
   test.each([
     '2027-01-05T10:08:00.000Z [INFO]  agent.server.raft: entering follower sta>',

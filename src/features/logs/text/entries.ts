@@ -18,6 +18,8 @@ export interface Entry {
   readonly number: number
   readonly lineCount: number
   readonly text: string
+  /** The line below it, if that has no time. */
+  readonly below?: string
 }
 
 /** A line that is neither about membership nor a heading. */
@@ -30,7 +32,7 @@ interface Line {
   readonly text: string
   readonly number: number
   readonly isIndented: boolean
-  /** No earlier line is longer, so a terminal may have wrapped this one. */
+  /** No earlier line with a time is longer, so a terminal may have wrapped this one. */
   readonly isFullWidth: boolean
   /** The writer that a CSV row names in its columns. It overrides the heading. */
   readonly host?: string
@@ -114,6 +116,7 @@ export function createEntryReader(
         number: first,
         lineCount: own.length,
         text: join(own, '\n'),
+        below: lines[own.length]?.text,
       })
       return own.length
     }
@@ -199,11 +202,12 @@ export function createEntryReader(
   return {
     push(raw, host) {
       const isIndented = raw[0] === ' ' || raw[0] === '\t'
-      width = Math.max(width, raw.length)
       const text = unquote(raw.slice(0, MAX_ENTRY_LENGTH))
-      const line = { text, number: ++number, isIndented, isFullWidth: raw.length === width, host }
       // A shell command or logcli's line of common labels may contain a time, but neither is a log entry.
-      if ((TIMED.test(line.text) || BARE_EPOCH.test(line.text)) && !isPreamble(line.text)) {
+      const isTimed = (TIMED.test(text) || BARE_EPOCH.test(text)) && !isPreamble(text)
+      if (isTimed) width = Math.max(width, raw.length)
+      const line = { text, number: ++number, isIndented, isFullWidth: raw.length === width, host }
+      if (isTimed) {
         flush(line)
         return onTimedLine(line.text, host ?? heading)
       }

@@ -1,19 +1,31 @@
 /** Recognises lines about membership that cannot be read whole. Skipping them would lose an outage, or its end. */
-import { mayHaveMessage, parseEntry, type Statement } from '../parsing/parse.ts'
+import type { LogLine } from '../../../sim/trace/incident.ts'
+import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 
 /** A pager such as journalctl's ends a long line with `>`. That is neither an arrow nor the end of `<redacted>`. */
 const PAGER_MARK = /(?<!<[^<>]{0,80}|[-=])>$/
 /** The cut may come before the words by which a message is recognised. */
 const CUT_AFTER_LOGGER = /(?:serf|memberlist)[\w.]{0,8}:.{0,30}>$/
 
-/** Whether a pager has cut a line that was not read, but may be about membership. */
-export function hidesMessage(line: string): boolean {
+/** Whether a pager has cut off a line that may be about membership. */
+export function isCutOff(line: string): boolean {
   return line.endsWith('>') && PAGER_MARK.test(line) && (mayHaveMessage(line) || CUT_AFTER_LOGGER.test(line))
 }
 
-/** Whether a pager has cut a line within a member's name. */
-export function hasCutName({ self, subject, accuser }: Statement): boolean {
-  return [self, subject, accuser].some((name) => name?.endsWith('>') && PAGER_MARK.test(name))
+/** A name that ends an entry, and the text that it would begin if the next line continued it. */
+export interface OpenName {
+  readonly name: string
+  readonly continued: string
+  readonly line: LogLine
+}
+
+/** Returns the first name that a line break has cut in two, as another line shows by having it whole. */
+export function wrappedAmong(open: readonly OpenName[], names: ReadonlySet<string>): OpenName | undefined {
+  return open.find(({ name, continued }) => {
+    for (let length = name.length + 1; length <= continued.length; length++)
+      if (names.has(continued.slice(0, length))) return true
+    return false
+  })
 }
 
 const LIST_OF_OBJECTS = /\[\s*\{\s*"/

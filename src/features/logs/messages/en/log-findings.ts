@@ -303,6 +303,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `A member’s name in line ${line} of ${file} is not in UTF-8. Open the file in an editor, and save it as UTF-8.`,
         'cut-line': (file: string, line: number) =>
           `Line ${line} of ${file} seems to be about membership, but a pager has cut it off. Save the log again without one, as journalctl --no-pager does.`,
+        'wrapped-name': (file: string, line: number) =>
+          `A line break cuts a member’s name in two in the entry at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines.`,
         'nested-records': (file: string, line: number, filter: string) =>
           `The JSON at line ${line} of ${file} holds several records. Put each on a line of its own, for example with jq -c '${filter}'.`,
         'not-text': (file: string) => `${file} is not text. Export a binary journal with journalctl first.`,
