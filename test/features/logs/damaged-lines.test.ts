@@ -42,6 +42,18 @@ test('a long remark above wrapped lines changes nothing', async () => {
   expect(await outagesIn([remark, ...wrapped])).toEqual(await outagesIn(CONSUL))
 })
 
+test('a line after wrapped ones keeps its number', async () => {
+  const wrapped = CONSUL.flatMap((line) => line.match(/.{1,80}/g))
+  const { findings } = JSON.parse((await run(wrapped)).stdout)
+  expect(findings[0].evidence.map(({ line }) => line)).toEqual([5, 7, 9])
+})
+
+test('lines of one length under their headings are not taken for wrapped ones', async () => {
+  const lines = ['alder', 'birch', 'elm'].flatMap((host) => [`${host}:`, CONSUL[3]])
+  const { outages } = JSON.parse((await run(lines)).stdout)
+  expect(outages).toMatchObject([{ member: 'cedar', reporters: ['alder', 'birch', 'elm'] }])
+})
+
 test('a name that stays cut in two is refused', async () => {
   const down = (name) => `2027-01-05T10:08:00.000Z [INFO] serf: EventMemberFailed: ${name}`
   const { stderr, code } = await run([down('ce'), 'dar <redacted>', ...CONSUL])

@@ -32,8 +32,6 @@ interface Line {
   readonly text: string
   readonly number: number
   readonly isIndented: boolean
-  /** No earlier line with a time is longer, so a terminal may have wrapped this one. */
-  readonly isFullWidth: boolean
   /** The writer that a CSV row names in its columns. It overrides the heading. */
   readonly host?: string
 }
@@ -86,7 +84,6 @@ export function createEntryReader(
   let current: Line[] = []
   let held: Line[] = []
   let heldLength = 0
-  let width = 0
   /** The file was reversed line by line, so an entry's lines stand above its time. */
   let upsideDown = false
 
@@ -99,10 +96,8 @@ export function createEntryReader(
       // Mail programs wrap between words and terminals wrap anywhere, so the lines are joined with and without a space.
       const glues = count > 1 ? [' ', ''] : [' ']
       if (!glues.some((glue) => mayHaveMessage(join(lines.slice(0, count), glue)))) continue
-      const completed = completedText(lines[count - 1] as Line, lines[count])
-      const own = lines.slice(0, completed ? count + 1 : Math.max(count, lengthOfList(lines, count)))
-      const parts = completed ? [...own.slice(0, -2), { text: completed }] : own
-      const readings = glues.map((glue) => parseEntry(join(parts, glue))).filter((one) => one.length > 0)
+      const own = lines.slice(0, Math.max(count, lengthOfList(lines, count)))
+      const readings = glues.map((glue) => parseEntry(join(own, glue))).filter((one) => one.length > 0)
       // Prefer the reading without a space in a name, because wrapped names are more common than names with spaces.
       const statements = readings.find((one) => !one.some(hasNameWithSpace)) ?? readings[0]
       if (statements === undefined) continue
@@ -202,12 +197,9 @@ export function createEntryReader(
   return {
     push(raw, host) {
       const isIndented = raw[0] === ' ' || raw[0] === '\t'
-      const text = unquote(raw.slice(0, MAX_ENTRY_LENGTH))
+      const line = { text: unquote(raw.slice(0, MAX_ENTRY_LENGTH)), number: ++number, isIndented, host }
       // A shell command or logcli's line of common labels may contain a time, but neither is a log entry.
-      const isTimed = (TIMED.test(text) || BARE_EPOCH.test(text)) && !isPreamble(text)
-      if (isTimed) width = Math.max(width, raw.length)
-      const line = { text, number: ++number, isIndented, isFullWidth: raw.length === width, host }
-      if (isTimed) {
+      if ((TIMED.test(line.text) || BARE_EPOCH.test(line.text)) && !isPreamble(line.text)) {
         flush(line)
         return onTimedLine(line.text, host ?? heading)
       }
@@ -235,17 +227,6 @@ function continues(before: readonly Line[], { text }: Line): boolean {
   )
 }
 
-/** The end of Serf's events and of memberlist's refutations. They can be read without it, but then a name may be cut. */
-const NAME_AT_END =
-  /: \S{1,300} (?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{0,4}(?::[\da-f]{0,4}){2,7})$|\(from: [^()]{1,300}\)$/
-
-/** Returns a line joined with the next one, if a terminal has wrapped it near its last name. */
-function completedText(line: Line, next: Line | undefined): string | undefined {
-  if (!line.isFullWidth || !next?.text || mayHaveMessage(next.text) || NAME_AT_END.test(next.text))
-    return undefined
-  return ['', ' '].map((glue) => join([line, next], glue)).find((text) => NAME_AT_END.test(text))
-}
-
 function hasNameWithSpace({ subject, accuser, self }: Statement): boolean {
   return [subject, accuser, self].some((name) => name?.includes(' '))
 }
@@ -255,7 +236,7 @@ function unquote(line: string): string {
   return text.startsWith('>') ? text.replace(/^[> ]+/, '') : text
 }
 
-function join(lines: readonly Pick<Line, 'text'>[], glue: string): string {
+function join(lines: readonly Line[], glue: string): string {
   return lines.map(({ text }) => text).join(glue)
 }
 

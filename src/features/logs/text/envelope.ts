@@ -108,6 +108,9 @@ export function unwrap(line: string, depth = 0): Unwrapped {
   }
 }
 
+/** Whether a text begins as a log line or an envelope does. */
+export const startsLogLine = (text: string): boolean => WHOLE_LINE.test(text) || matchPrefix(text, 0) !== null
+
 /** Drops the closing bracket of rsyslog's `message repeated N times: [ … ]`. */
 function withoutRepeatBracket(line: string): string {
   return line.endsWith(']') && line.includes(': message repeated ') ? line.slice(0, -1) : line

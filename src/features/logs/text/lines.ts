@@ -3,6 +3,7 @@ import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
+import { createLineJoiner, wrapWidthOf } from './wrapped-lines.ts'
 
 /** The part of a browser's `File` that the reader needs. */
 export interface LogFile {
@@ -32,7 +33,7 @@ export function storedLine(whole: string): string {
 }
 
 interface Handlers {
-  /** Padding is a blank line that json-records.ts adds to keep line numbers. It counts as neither used nor ignored. */
+  /** Padding is a blank line that is added to keep line numbers. It counts as neither used nor ignored. */
   onLine(text: string, isPadding: boolean): void
   /** Bytes of the file as stored. */
   onRead(bytes: number): void
@@ -70,6 +71,7 @@ export async function readLines(
   { onLine, onRead, onUnpacked }: Handlers,
 ): Promise<void> {
   let splitRecords: ReturnType<typeof recordSplitterFor> | undefined
+  let joiner: ReturnType<typeof createLineJoiner> | null | undefined
   const checkLength = (text: string): void => {
     if (text.length > limits.lineLength)
       throw new LogError({ code: 'line-too-long', file: file.name, maximum: limits.lineLength })
@@ -80,9 +82,15 @@ export async function readLines(
     const plain = isClean
       ? text
       : text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
-    for (const line of plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')) {
+    const lines = plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')
+    if (joiner === undefined) {
+      const width = splitRecords ? undefined : wrapWidthOf(lines)
+      joiner = width ? createLineJoiner(width, onLine) : null
+    }
+    for (const line of lines) {
       checkLength(line)
-      onLine(line, splitRecords !== null && isPadding(line))
+      if (joiner) joiner.push(line)
+      else onLine(line, splitRecords !== null && isPadding(line))
     }
   }
   let decoder: InstanceType<typeof TextDecoder> | undefined
@@ -105,6 +113,7 @@ export async function readLines(
   }
   rest += splitRecords?.() ?? ''
   if (rest !== '') emit(rest)
+  joiner?.end()
 }
 
 async function* chunksOf(
