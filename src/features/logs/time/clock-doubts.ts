@@ -16,8 +16,10 @@ interface Clock {
 /** Two clocks seem to be `gapMs` apart, and the logs do not show which of them is wrong. */
 interface Gap {
   /**
-   * A reaction comes before its accusation (`clock`), a suspicion without an outcome is far from the nearest refutation
-   * (`unanswered`), so is a return (`return`), or a member starts long after a peer has logged its join (`late-start`).
+   * - `clock`: a reaction comes before its accusation.
+   * - `unanswered`: a suspicion without an outcome is far from the nearest refutation.
+   * - `return`: a member comes back seconds away from the nearest refutation.
+   * - `late-start`: a member starts long after a peer has logged its join.
    */
   readonly kind: 'clock' | 'unanswered' | 'return' | 'late-start'
   readonly behind: Clock
@@ -95,7 +97,7 @@ function skewDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | u
   return line && { kind: 'skew', line, clocks }
 }
 
-/** Returns a member whose outages would be others if these offsets were added to the observers' times. */
+/** Returns a member whose outages would change if these offsets were added to the observers' times. */
 function memberChangedBy(
   offsetsMs: ReadonlyMap<number, number>,
   { incident, outages }: Reading,
