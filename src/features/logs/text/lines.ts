@@ -76,6 +76,10 @@ export async function readLines(
     if (text.length > limits.lineLength)
       throw new LogError({ code: 'line-too-long', file: file.name, maximum: limits.lineLength })
   }
+  const passOn: Handlers['onLine'] = (text, isBlankPadding) => {
+    checkLength(text)
+    onLine(text, isBlankPadding)
+  }
   const emit = (text: string): void => {
     // Searching for single characters is many times faster than either pattern.
     const isClean = !MARKS.some((mark) => text.includes(mark))
@@ -85,12 +89,11 @@ export async function readLines(
     const lines = plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')
     if (joiner === undefined) {
       const width = splitRecords ? undefined : wrapWidthOf(lines)
-      joiner = width ? createLineJoiner(width, onLine) : null
+      joiner = width ? createLineJoiner(width, passOn) : null
     }
     for (const line of lines) {
-      checkLength(line)
       if (joiner) joiner.push(line)
-      else onLine(line, splitRecords !== null && isPadding(line))
+      else passOn(line, splitRecords !== null && isPadding(line))
     }
   }
   let decoder: InstanceType<typeof TextDecoder> | undefined
