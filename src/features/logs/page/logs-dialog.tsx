@@ -131,20 +131,23 @@ function useReading(files: readonly File[] | null): Reading {
       reader.dispose()
       setReading({ files, share: 1, failure })
     }
-    void reader.read(files).then(async (result) => {
-      if (result !== 'read') return fail(result ?? 'unreadable')
-      // When files are added to the open ones, the user's answers about those still apply.
-      const open = page.run.incident && importOf(page, page.run.incident)?.source
-      const isAdded = open && !open.saved && open.files.every((file) => files.includes(file))
-      const key = await keyOfFiles(files)
-      const corrections = { ...(isAdded && open.corrections), ...takeCorrections(page, key) }
-      const source = { files, key, reader, corrections }
-      const incident = await incidentFrom(page, source)
-      if (incident === null) return fail('unreadable')
-      isShown = true
-      page.close('logs')
-      await showImport(page, source, incident)
-    })
+    // The key is taken first, because a browser refuses a file that has changed, as a log in use soon does.
+    void Promise.all([keyOfFiles(files).catch(() => null), reader.read(files)]).then(
+      async ([key, result]) => {
+        if (result !== 'read') return fail(result ?? 'unreadable')
+        if (key === null) return fail('unreadable')
+        // When files are added to the open ones, the user's answers about those still apply.
+        const open = page.run.incident && importOf(page, page.run.incident)?.source
+        const isAdded = open && !open.saved && open.files.every((file) => files.includes(file))
+        const corrections = { ...(isAdded && open.corrections), ...takeCorrections(page, key) }
+        const source = { files, key, reader, corrections }
+        const incident = await incidentFrom(page, source)
+        if (incident === null) return fail('unreadable')
+        isShown = true
+        page.close('logs')
+        await showImport(page, source, incident)
+      },
+    )
     return () => {
       if (!isShown) reader.dispose()
     }
