@@ -191,6 +191,25 @@ const PLACES: readonly Place[] = [
     fields: [['Clock offset of web-1', CLOCK_OFFSET]],
   },
   {
+    name: 'the question about clocks',
+    address: '/?at=logs',
+    async prepare(page) {
+      const lines = [
+        'web-1:\n2025/03/04 09:01:00 [INFO] memberlist: Suspect web-2 has failed, no acks received',
+        'web-2:\n2025/03/04 09:00:00 [WARN] memberlist: Refuting a suspect message (from: web-1)',
+      ]
+      await page.locator('.logs-form textarea').fill(lines.join('\n'))
+    },
+    async show(page) {
+      await openPage(page, '/?at=logs')
+      await press('Replay these lines')(page)
+    },
+    fields: [
+      ['Clock offset of web-1', '-1500'],
+      ['Clock offset of web-2', '2 mi'],
+    ],
+  },
+  {
     name: 'the lab',
     address: '/?at=lab',
     // `fill` would let the browser replace highlighted text, with inline styles that the page's policy forbids.

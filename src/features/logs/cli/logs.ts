@@ -17,10 +17,11 @@ import { LOGGED_SYSTEMS, type LoggedSystem } from '../../../sim/trace/incident.t
 import { describeDoubt, describeRefusal } from '../describe.ts'
 import { COMMAND_LIMITS } from '../errors.ts'
 import { diagnose } from '../findings/findings.ts'
-import { buildIncident } from '../incident.ts'
+import { buildIncident, type Corrections } from '../incident.ts'
 import { enLogFindings } from '../messages/en/log-findings.ts'
 import { type LogFile, type LogsResult, readLogs } from '../read.ts'
-import { type TimeDoubt, timeDoubtOf } from '../time/doubts.ts'
+import { clocksIn } from '../time/clock-doubts.ts'
+import { isAboutClocks, type TimeDoubt, timeDoubtOf } from '../time/doubts.ts'
 import { DATE_ORDERS, type DateOrder } from '../time/time.ts'
 import { parseZoneOffset, spellZoneOffset, ZONE_NAMES, type Zones } from '../time/zones.ts'
 import { createHostNames, type HostNames } from './log-hosts.ts'
@@ -107,31 +108,17 @@ function parseYear(text: string): number {
 const quoted = (name: string): string => (/^[\w./:@-]+$/.test(name) ? name : `"${name}"`)
 
 /** The sentence that names the option for a doubt, if there is one. */
-function wayOut(doubt: TimeDoubt, { shortest }: HostNames): string[] {
-  const offsetFlag = (host: string, ms: number): string => `--offset ${quoted(shortest(host))}=${ms / 1000}s`
+function wayOut(doubt: TimeDoubt, { shortest }: HostNames, { offsetsMs }: Corrections): string[] {
+  if (isAboutClocks(doubt)) {
+    const { host = '' } = clocksIn(doubt).find((clock) => !offsetsMs?.has(clock.host)) ?? {}
+    return [
+      'Add --offset HOST=TIME for each host whose clock is wrong, with a negative time for a clock that is ahead.',
+      `If the ${offsetsMs?.size ? 'other ' : ''}clocks are right, add --offset ${quoted(shortest(host))}=0s.`,
+    ]
+  }
   switch (doubt.kind) {
     case 'dates':
       return [`Add ${doubt.orders.map((order) => `--dates ${order}`).join(' or ')}.`]
-    case 'clock':
-    case 'unanswered':
-    case 'return':
-    case 'late-start': {
-      const { kind, behind, ahead, gapMs } = doubt
-      // A reaction before its accusation gives only a minimum.
-      const [orMore, orLess] = kind === 'clock' ? [' or more', ' or less'] : ['', '']
-      return [
-        `If ${behind.name} is behind, add ${offsetFlag(behind.host, gapMs)}${orMore}.`,
-        `If ${ahead.name} is ahead, add ${offsetFlag(ahead.host, -gapMs)}${orLess}.`,
-        `If the clocks are right, add ${offsetFlag(behind.host, 0)}.`,
-      ]
-    }
-    case 'skew': {
-      const flags = doubt.clocks.map(({ host, offsetMs }) => offsetFlag(host, offsetMs))
-      return [
-        `If that is right, add ${flags.join(' ')}.`,
-        `If the clocks are right, add ${offsetFlag(doubt.clocks[0]?.host ?? '', 0)}.`,
-      ]
-    }
     case 'year':
       return ['Add --year with the year in which the logs begin.']
     case 'zone-gap': {
@@ -206,7 +193,7 @@ async function run(args: readonly string[], options: Options, context: Context):
   }
   const doubt = timeDoubtOf(logs, corrections, result)
   if (doubt) {
-    const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt, hosts)].join(' ')
+    const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt, hosts, corrections)].join(' ')
     throw new CliError(printable(`${sentences}\n     ${doubt.line.text.replaceAll('\n', ' ')}`))
   }
   context.stdout(`${options.json ? JSON.stringify(reportOf(result)) : printable(textOf(result))}\n`)

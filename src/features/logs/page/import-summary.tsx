@@ -17,11 +17,10 @@ import { LOG_SYSTEMS, poolName } from '../parsing/systems.ts'
 import type { Inversion } from '../time/inversions.ts'
 import { DATE_ORDERS, type TimePart } from '../time/time.ts'
 import { spellZoneOffset, ZONE_OFFSETS } from '../time/zones.ts'
+import { OFFSET } from './clock-form.tsx'
 import { correctImport, type ImportedLogs, importOf } from './imported-logs.ts'
 import { LoggedEventItem } from './replay/event-item.tsx'
 
-/** Two days cover every pair of time zones. */
-const OFFSET = { unit: 'ms', minimum: -172_800_000, maximum: 172_800_000 } as const
 const MAX_INVERSIONS = 3
 /** No zone has this offset. */
 const NO_ZONE = -1

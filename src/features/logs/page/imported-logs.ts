@@ -46,6 +46,7 @@ export async function incidentFrom(page: Page, source: LogSource): Promise<Incid
 
 export interface TimeQuestion {
   readonly doubt: TimeDoubt
+  readonly imported: ImportedLogs
   /** Null declines to answer. */
   answer(change: Corrections | null): void
 }
@@ -55,17 +56,18 @@ export const createTimeQuestion = (): Store<{ readonly question: TimeQuestion | 
 
 /** Asks the user until no time is in doubt, and returns the incident with their answers. Null if they decline. */
 async function withoutDoubts(page: Page, source: LogSource, incident: Incident): Promise<Incident | null> {
-  const doubt = importOf(page, incident)?.doubt
+  const imported = importOf(page, incident)
   const store = page.feature(createTimeQuestion)
   // Newer logs replace those that are still waiting for an answer.
   store.get().question?.answer(null)
-  if (doubt === undefined) return incident
+  if (imported?.doubt === undefined) return incident
+  const { doubt } = imported
   const change = await new Promise<Corrections | null>((resolve) => {
     const answer = (given: Corrections | null): void => {
       store.set({ question: null })
       resolve(given)
     }
-    store.set({ question: { doubt, answer } })
+    store.set({ question: { doubt, imported, answer } })
   })
   if (change === null) return null
   source.corrections = merged(source.corrections, change)

@@ -11,8 +11,9 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Dialog } from '../../../ui/overlays/dialog.tsx'
 import { describeDoubt } from '../describe.ts'
 import type { Corrections } from '../incident.ts'
-import type { TimeDoubt } from '../time/doubts.ts'
+import { isAboutClocks, type TimeDoubt } from '../time/doubts.ts'
 import { spellZoneOffset, ZONE_OFFSETS } from '../time/zones.ts'
+import { ClockForm } from './clock-form.tsx'
 import { createTimeQuestion, type TimeQuestion } from './imported-logs.ts'
 
 const OFFERED_YEARS = 12
@@ -51,33 +52,6 @@ function choicesFor(doubt: TimeDoubt, { logs, logFindings }: Messages): Choices 
       }
       return { label: logs.zoneOf(hosts), answers: [shift, ...zoneAnswers(doubt.names)] }
     }
-    case 'clock':
-    case 'unanswered':
-    case 'return':
-    case 'late-start': {
-      const { behind, ahead, gapMs } = doubt
-      const offset = (host: string, ms: number): Corrections => ({ offsetsMs: new Map([[host, ms]]) })
-      return {
-        label: logs.offsetOf(logFindings.names([behind.name, ahead.name])),
-        answers: [
-          { label: logs.shift(behind.name, gapMs), change: offset(behind.host, gapMs) },
-          { label: logs.shiftBack(ahead.name, gapMs), change: offset(ahead.host, -gapMs) },
-          { label: logs.clocksAgree, change: offset(behind.host, 0) },
-        ],
-      }
-    }
-    case 'skew': {
-      const offsets = (isCorrected: boolean): Corrections => ({
-        offsetsMs: new Map(doubt.clocks.map(({ host, offsetMs }) => [host, isCorrected ? offsetMs : 0])),
-      })
-      return {
-        label: logs.hosts,
-        answers: [
-          { label: logs.alignClocks, change: offsets(true) },
-          { label: logs.clocksAgree, change: offsets(false) },
-        ],
-      }
-    }
     case 'year': {
       const years = Array.from({ length: OFFERED_YEARS }, (_, ago) => new Date().getFullYear() - ago)
       return { label: logs.firstYear, answers: years.map((year) => ({ label: `${year}`, change: { year } })) }
@@ -97,11 +71,9 @@ export function TimeQuestionDialog() {
   )
 }
 
-function TimeForm({ doubt, answer }: TimeQuestion) {
+function TimeForm(question: TimeQuestion) {
   const t = useMessages()
-  const [chosen, setChosen] = useState(-1)
-  const choices = choicesFor(doubt, t)
-  const change = choices?.answers[chosen]?.change
+  const { doubt } = question
   return (
     <div className="logs-form">
       <p className="logs-error neutral" role="alert">
@@ -110,22 +82,31 @@ function TimeForm({ doubt, answer }: TimeQuestion) {
       <div className="quoted-lines">
         <samp translate="no">{showControls(doubt.line.text, '\t\n')}</samp>
       </div>
-      {choices && (
-        <div className="row">
-          <label className="row">
-            {choices.label}
-            <Select
-              options={[-1, ...choices.answers.keys()]}
-              value={chosen}
-              labelOf={(index) => choices.answers[index]?.label ?? t.logs.unanswered}
-              change={(index: number) => setChosen(index)}
-            />
-          </label>
-          <button type="button" className="prime" disabled={!change} onClick={() => change && answer(change)}>
-            {t.logs.proceed}
-          </button>
-        </div>
-      )}
+      {isAboutClocks(doubt) ? <ClockForm {...question} /> : <Choice {...question} />}
+    </div>
+  )
+}
+
+function Choice({ doubt, answer }: TimeQuestion) {
+  const t = useMessages()
+  const [chosen, setChosen] = useState(-1)
+  const choices = choicesFor(doubt, t)
+  if (!choices) return null
+  const change = choices.answers[chosen]?.change
+  return (
+    <div className="row">
+      <label className="row">
+        {choices.label}
+        <Select
+          options={[-1, ...choices.answers.keys()]}
+          value={chosen}
+          labelOf={(index) => choices.answers[index]?.label ?? t.logs.unanswered}
+          change={(index: number) => setChosen(index)}
+        />
+      </label>
+      <button type="button" className="prime" disabled={!change} onClick={() => change && answer(change)}>
+        {t.logs.proceed}
+      </button>
     </div>
   )
 }

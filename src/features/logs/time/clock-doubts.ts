@@ -1,8 +1,11 @@
-/** Finds the signs that hosts' clocks differ, where the number or the length of the outages depends on it. */
+/**
+ * Finds the signs that hosts' clocks differ, where the number or the length of the outages depends on it. A sign shows
+ * only roughly how far two clocks are apart, and not which one is wrong, so the user has to give the offsets.
+ */
 import { groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent, LogLine } from '../../../sim/trace/incident.ts'
 import { EPISODE_GAP_MS, MIN_REPEAT_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
-import { type Outage, outagesOf } from '../findings/outages.ts'
+import { hasKnownLength, lengthOf, type Outage, outagesOf } from '../findings/outages.ts'
 import type { Corrections, Summary } from '../incident.ts'
 import { MAX_SKEW_MS, skewsOf } from './skew.ts'
 import { ZONE_STEP_MS } from './time.ts'
@@ -20,17 +23,18 @@ interface Gap {
    * - `unanswered`: a suspicion without an outcome is far from the nearest refutation.
    * - `return`: a member comes back seconds away from the nearest refutation.
    * - `late-start`: a member starts long after a peer has logged its join.
+   * - `twin`: two hosts each log one of two outages that are about equally long.
    */
-  readonly kind: 'clock' | 'unanswered' | 'return' | 'late-start'
+  readonly kind: 'clock' | 'unanswered' | 'return' | 'late-start' | 'twin'
   readonly behind: Clock
   readonly ahead: Clock
   readonly gapMs: number
 }
 
-/** The hosts log the same changes at different times. With these offsets they agree, and the outages are others. */
+/** Some hosts log the same changes later than the others do. `lagMs` is negative if they log them earlier. */
 interface Skew {
   readonly kind: 'skew'
-  readonly clocks: readonly (Clock & { readonly offsetMs: number })[]
+  readonly clocks: readonly (Clock & { readonly lagMs: number })[]
 }
 
 export type ClockDoubt = (Gap | Skew) & { readonly line: LogLine }
@@ -47,16 +51,27 @@ const MAX_INVERSIONS = 50
 /** A smaller difference between clocks is not worth a question. Many logs do not even show it. */
 const MIN_GAP_MS = 1000
 
-export function clockDoubtOf(reading: Reading, corrections: Corrections): ClockDoubt | undefined {
-  // An offset of 0 is the answer that the clocks are right.
-  if ([...(corrections.offsetsMs?.values() ?? [])].includes(0)) return undefined
-  return (
-    skewDoubt(reading, corrections) ??
-    inversionDoubt(reading, corrections) ??
-    unansweredDoubt(reading, corrections) ??
-    lateStartDoubt(reading, corrections) ??
-    returnDoubt(reading, corrections)
-  )
+export const clocksIn = (doubt: ClockDoubt): readonly Clock[] =>
+  doubt.kind === 'skew' ? doubt.clocks : [doubt.behind, doubt.ahead]
+
+/** Returns the first doubt about a host that has no offset yet. */
+export function clockDoubtOf(
+  reading: Reading,
+  { offsetsMs = new Map() }: Corrections,
+): ClockDoubt | undefined {
+  // An offset of 0 is the answer that the other clocks are right.
+  if ([...offsetsMs.values()].includes(0)) return undefined
+  for (const doubtsIn of [
+    skewDoubts,
+    inversionDoubts,
+    unansweredDoubts,
+    lateStartDoubts,
+    returnDoubts,
+    twinDoubts,
+  ])
+    for (const doubt of doubtsIn(reading))
+      if (clocksIn(doubt).some(({ host }) => !offsetsMs.has(host))) return doubt
+  return undefined
 }
 
 function clockOf({ observer }: LoggedEvent, { incident, summary }: Reading): Clock {
@@ -79,22 +94,40 @@ function refutationsIn(outage: Outage | undefined, reading: Reading): LoggedEven
 const LENGTH_NOISE_MS = 4000
 
 /** Clocks that seem to differ are in doubt only if the number or the length of a member's outages depends on it. */
-function skewDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+function* skewDoubts(reading: Reading): Generator<ClockDoubt> {
   const { incident, summary } = reading
   const skews = skewsOf(incident)
   const clocks = summary.hosts
     .flatMap(({ id, member }) => {
       const offsetMs = skews.get(member)
-      return offsetMs ? { host: id, name: incident.members[member]?.name ?? '', member, offsetMs } : []
+      return offsetMs
+        ? { host: id, name: incident.members[member]?.name ?? '', member, lagMs: -offsetMs }
+        : []
     })
-    .sort((a, b) => Math.abs(b.offsetMs) - Math.abs(a.offsetMs))
-  if (clocks.length === 0 || clocks.some(({ host }) => offsetsMs?.has(host))) return undefined
-  const member = memberChangedBy(skews, reading)
-  if (member === undefined) return undefined
-  const lines = incident.events.filter(({ observer }) => observer === clocks[0]?.member)
+    .sort((a, b) => Math.abs(b.lagMs) - Math.abs(a.lagMs))
+  const [worst] = clocks
+  if (!worst) return
+  const member = memberChangedBy(skews, reading) ?? flappingMember(Math.abs(worst.lagMs), reading)
+  if (member === undefined) return
+  const lines = incident.events.filter(({ observer }) => observer === worst.member)
   const { line } =
     lines.find(({ subject, kind }) => subject === member && kind !== 'live') ?? lines.at(-1) ?? {}
-  return line && { kind: 'skew', line, clocks }
+  if (line) yield { kind: 'skew', line, clocks }
+}
+
+/** Returns a member that is accused again so soon that a clock error of about `errorMs` may split or merge its outages. */
+function flappingMember(errorMs: number, reading: Reading): number | undefined {
+  const lastEndMs = new Map<number, number>()
+  for (const outage of reading.outages) {
+    const { member, startMs, lastMs, durationMs = 0 } = outage
+    const quietMs = startMs - (lastEndMs.get(member) ?? -Infinity)
+    const [refutation, another] = refutationsIn(outage, reading)
+    const failsAfterwards =
+      refutation && linesOf(outage, 'dead', reading).some(({ timeMs }) => timeMs > refutation.timeMs)
+    if (quietMs <= errorMs + MIN_REPEAT_MS || another || failsAfterwards) return member
+    lastEndMs.set(member, Math.max(lastMs, startMs + durationMs))
+  }
+  return undefined
 }
 
 /** Returns a member whose outages would change if these offsets were added to the observers' times. */
@@ -126,10 +159,10 @@ function differ(outages: readonly Outage[], others: readonly Outage[] = []): boo
 }
 
 /**
- * A reaction that is logged before its accusation is in doubt if it counts as another outage, or if correcting either
- * clock changes the outages.
+ * A reaction that is logged before its accusation is the clearest sign. It is let pass only if it is slight, or if
+ * there is a single outage and correcting either clock leaves it as it is.
  */
-function inversionDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+function* inversionDoubts(reading: Reading): Generator<ClockDoubt> {
   const { incident, summary, outages } = reading
   const { events } = incident
   const outageOf = (event: number): Outage | undefined =>
@@ -137,9 +170,8 @@ function inversionDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoub
   const open = summary.inversions.slice(0, MAX_INVERSIONS).flatMap(({ effect, cause, earlyMs }) => {
     const [reaction, accusation] = [events[effect], events[cause]] as [LoggedEvent, LoggedEvent]
     const [behind, ahead] = [clockOf(reaction, reading), clockOf(accusation, reading)]
-    const isCorrected = offsetsMs?.has(behind.host) || offsetsMs?.has(ahead.host)
     // Further apart, the accuser's log more likely just begins later.
-    if (isCorrected || earlyMs >= ZONE_STEP_MS || !reaction.line) return []
+    if (earlyMs >= ZONE_STEP_MS || !reaction.line) return []
     const reactsAgain = events.some(
       ({ observer, subject, accuser, timeMs }, index) =>
         index > cause &&
@@ -150,24 +182,30 @@ function inversionDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoub
     )
     const isApart = (outageOf(effect) ?? outageOf(cause)) !== outageOf(cause)
     const doubt = { kind: 'clock', line: reaction.line, behind, ahead, gapMs: earlyMs } as const
-    return isApart && reactsAgain ? [] : { doubt, isApart, reaction, accusation }
+    // The accusation that the first reaction answers may be from before the start of the accuser's log.
+    const { logStartMs = Infinity } = incident.members[accusation.observer] ?? {}
+    return isApart && reactsAgain && logStartMs > reaction.timeMs
+      ? []
+      : { doubt, isApart, reaction, accusation }
   })
-  const apart = open.find(({ isApart }) => isApart)
-  if (apart) return apart.doubt
+  yield* open.filter(({ isApart }) => isApart).map(({ doubt }) => doubt)
+  const large = open.filter(({ doubt }) => doubt.gapMs >= MIN_GAP_MS)
+  if (large.length === 0) return
   // A map keeps the last offset of each observer, so the largest has to come last.
-  const ascending = open.filter(({ doubt }) => doubt.gapMs >= MIN_GAP_MS).toReversed()
-  if (ascending.length === 0) return undefined
+  const ascending = large.toReversed()
   const forward = new Map(ascending.map(({ reaction, doubt }) => [reaction.observer, doubt.gapMs]))
   const back = new Map(ascending.map(({ accusation, doubt }) => [accusation.observer, -doubt.gapMs]))
-  const member = memberChangedBy(forward, reading) ?? memberChangedBy(back, reading)
-  return member === undefined ? undefined : ascending.at(-1)?.doubt
+  const isHarmless =
+    outages.length === 1 &&
+    [forward, back].every((offsetsMs) => memberChangedBy(offsetsMs, reading) === undefined)
+  if (!isHarmless) yield* large.map(({ doubt }) => doubt)
 }
 
 /**
  * In memberlist, a suspicion ends in a refutation or a verdict. One that has neither counts as an outage of its own,
  * but with other clocks it belongs to the refuted outage before or after it.
  */
-function unansweredDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+function* unansweredDoubts(reading: Reading): Generator<ClockDoubt> {
   for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, outage] of own.entries()) {
       if (!isUnanswered(outage)) continue
@@ -179,18 +217,13 @@ function unansweredDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDou
         const [earlier, later] = before ? [refutation, suspicion] : [suspicion, refutation]
         const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
         const gapMs = later.timeMs - earlier.timeMs
-        const [member, accuser] = before ? [behind, ahead] : [ahead, behind]
         const { line } = suspicion
-        if (!line || offsetsMs?.has(accuser.host) || gapMs <= PROBE_LAG_MS || gapMs > EPISODE_GAP_MS) continue
+        if (!line || gapMs <= PROBE_LAG_MS || gapMs > EPISODE_GAP_MS) continue
         // A host that took part in the refuted outage has shown that its clock is nearly right.
         if (reporters.includes(suspicion.observer) && gapMs > MIN_REPEAT_MS) continue
-        // Once the member's clock has been corrected, only the accuser's is left.
-        return offsetsMs?.has(member.host)
-          ? { kind: 'skew', line, clocks: [{ ...accuser, offsetMs: before ? -gapMs : gapMs }] }
-          : { kind: 'unanswered', line, behind, ahead, gapMs }
+        yield { kind: 'unanswered', line, behind, ahead, gapMs }
       }
     }
-  return undefined
 }
 
 /** A start is no answer, since a wrong clock can put a suspicion before the member's first start. */
@@ -202,7 +235,7 @@ function isUnanswered({ worst, hasRefuted, ending }: Outage): boolean {
  * In memberlist, a member comes back by refuting or restarting. A return without either counts as an outage of its own,
  * but with other clocks it belongs to the refuted outage before or after it.
  */
-function returnDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+function* returnDoubts(reading: Reading): Generator<ClockDoubt> {
   for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, outage] of own.entries()) {
       if (outage.ending !== 'came-back' || outage.hasRefuted || outage.isPlanned) continue
@@ -219,22 +252,20 @@ function returnDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt |
       if (gapMs < MIN_GAP_MS || gapMs > MIN_REPEAT_MS) continue
       const [earlier, later] = nearest.timeMs < back.timeMs ? [nearest, back] : [back, nearest]
       const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
-      if (!offsetsMs?.has(behind.host) && !offsetsMs?.has(ahead.host))
-        return { kind: 'return', line: back.line, behind, ahead, gapMs }
+      yield { kind: 'return', line: back.line, behind, ahead, gapMs }
     }
-  return undefined
 }
 
 /**
  * If a member's clock is ahead, the start at the top of its log may fall into its outage, and pass for a restart. Its
  * peers then log its join only before the outage.
  */
-function lateStartDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoubt | undefined {
+function* lateStartDoubts(reading: Reading): Generator<ClockDoubt> {
   const { events } = reading.incident
   const restarts = reading.outages.filter(
     ({ ending, worst, isPlanned }) => ending === 'restarted' && worst !== 'left' && !isPlanned,
   )
-  if (restarts.length === 0) return undefined
+  if (restarts.length === 0) return
   const joins = groupBy(
     events.filter(({ kind }) => kind === 'live'),
     ({ subject }) => subject,
@@ -252,8 +283,27 @@ function lateStartDoubt(reading: Reading, { offsetsMs }: Corrections): ClockDoub
     if (!seen || seen.timeMs >= startMs) continue
     const [behind, ahead] = [clockOf(seen, reading), clockOf(start, reading)]
     const gapMs = start.timeMs - seen.timeMs
-    if (gapMs <= MAX_SKEW_MS && !offsetsMs?.has(behind.host) && !offsetsMs?.has(ahead.host))
-      return { kind: 'late-start', line: start.line, behind, ahead, gapMs }
+    if (gapMs <= MAX_SKEW_MS) yield { kind: 'late-start', line: start.line, behind, ahead, gapMs }
   }
-  return undefined
+}
+
+/**
+ * Every host notices an outage of more than a few seconds, even where each reaches its own verdict, as in Cassandra. So
+ * two of about the same length that no host logs both of may be one outage on two clocks.
+ */
+function* twinDoubts(reading: Reading): Generator<ClockDoubt> {
+  const eventAt = (index = -1): LoggedEvent => reading.incident.events[index] as LoggedEvent
+  for (const own of groupBy(reading.outages.filter(hasKnownLength), ({ member }) => member).values())
+    for (const [index, later] of own.entries()) {
+      const earlier = own[index - 1]
+      if (!earlier || earlier.reporters.some((one) => later.reporters.includes(one))) continue
+      const [firstMs, secondMs] = [lengthOf(earlier), lengthOf(later)]
+      if (Math.min(firstMs, secondMs) < MIN_REPEAT_MS || Math.abs(firstMs - secondMs) > MIN_REPEAT_MS)
+        continue
+      const [first, second] = [eventAt(earlier.evidence[0]), eventAt(later.evidence[0])]
+      const [behind, ahead] = [clockOf(first, reading), clockOf(second, reading)]
+      const gapMs = later.startMs - earlier.startMs
+      if (second.line && behind.host !== ahead.host && gapMs <= MAX_SKEW_MS)
+        yield { kind: 'twin', line: second.line, behind, ahead, gapMs }
+    }
 }

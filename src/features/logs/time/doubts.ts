@@ -28,6 +28,8 @@ export type TimeDoubt = { readonly line: LogLine } & (
   | { readonly kind: 'year' | 'untimed' | 'unordered' }
 )
 
+export const isAboutClocks = (doubt: TimeDoubt): doubt is ClockDoubt => 'gapMs' in doubt || 'clocks' in doubt
+
 type Event = ReturnType<typeof correctedEvents>[number]
 
 const MINUTE_MS = 60_000

@@ -224,7 +224,9 @@ describe('dates', () => {
 test('a clock that splits an outage in two is refused, until an offset says whether it is wrong', async () => {
   const refuting = (time) => `2026-03-04T${time}Z [WARN] memberlist: Refuting a dead message (from: alder)`
   const hosts = { alder: IN_UTC, cedar: [refuting('09:09:00')] }
-  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*--offset cedar=90s.*--offset cedar=0s/)
+  expect((await read(hosts)).stderr).toMatch(
+    /cedar\.log:2.*cedar is about 1.min 30.s early.*--offset cedar=0s/,
+  )
   for (const offset of ['60s', '90s'])
     expect((await read(hosts, `--offset=cedar=${offset}`)).outages).toEqual(ONE)
   expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
@@ -232,22 +234,23 @@ test('a clock that splits an outage in two is refused, until an offset says whet
   expect((await read({ ...hosts, cedar: [refuting('08:03:00')] })).outages).toHaveLength(2)
 })
 
-test('the refusal also offers to correct the accuser, whose clock may be the wrong one', async () => {
+test('the wrong clock may be the accuser’s', async () => {
   const hosts = {
     alder: outage('2026-03-04T09:15:#Z'),
     birch: IN_UTC,
     cedar: ['2026-03-04T09:10:00Z [WARN] memberlist: Refuting a dead message (from: alder)'],
   }
-  expect((await read(hosts)).stderr).toContain('add --offset alder=-300s')
+  expect((await read(hosts)).stderr).toMatch(/alder is about 5.min late/)
   expect((await read(hosts, '--offset=alder=-300s')).outages).toEqual(ONE)
 })
 
-test('a reaction before a suspicion gives only a minimum, for either clock', async () => {
+test('a reaction before a suspicion gives only a minimum, so no offset is offered', async () => {
   const { stderr } = await read({
     alder: ['2026-03-04T09:10:00Z [INFO] memberlist: Suspect cedar has failed, no acks received'],
     cedar: ['2026-03-04T09:09:00Z [WARN] memberlist: Refuting a suspect message (from: alder)'],
   })
-  expect(stderr).toMatch(/cedar\.log:2.*--offset cedar=60s or more.*--offset alder=-60s or less.*cedar=0s/)
+  expect(stderr).toMatch(/cedar\.log:2.* 1.min before alder.*by at least that much/)
+  expect(stderr.match(/--offset \S+=\w+/g)).toEqual(['--offset HOST=TIME', '--offset cedar=0s'])
 })
 
 test('a refutation shortly after the return that it caused is no second outage', async () => {
@@ -267,17 +270,18 @@ describe('a suspicion without an outcome, near one that was refuted', () => {
 
   test('is refused, until an offset says whether the clock is wrong', async () => {
     const hosts = { ...refuted, birch: [suspect('09:10:21')] }
-    expect((await read(hosts)).stderr).toMatch(
-      /birch\.log:2.* 20.s away.*--offset cedar=20s\..*--offset birch=-20s\..*--offset cedar=0s/,
-    )
+    expect((await read(hosts)).stderr).toMatch(/birch\.log:2.* 20.s away.*cedar and birch.*--offset cedar=0s/)
     expect((await read(hosts, '--offset=birch=-20s')).outages).toHaveLength(1)
     expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
   })
 
   test('is asked about for each host, but one answer says that all clocks are right', async () => {
     const hosts = { ...refuted, birch: [suspect('09:10:21')], elm: [suspect('09:10:41')] }
-    expect((await read(hosts, '--offset=birch=-20s')).stderr).toContain('--offset elm=-40s')
-    expect((await read(hosts, '--offset=cedar=20s')).stderr).toContain('add --offset elm=-20s.')
+    expect((await read(hosts, '--offset=birch=-20s')).stderr).toMatch(/elm\.log:2.* 40.s away/)
+    expect((await read(hosts, '--offset=cedar=20s')).stderr).toMatch(
+      /elm\.log:2.* 20.s away.*other clocks are right, add --offset elm=0s/,
+    )
+    expect((await read(hosts, '--offset=birch=-20s', '--offset=elm=-40s')).outages).toHaveLength(1)
     expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
   })
 
@@ -298,9 +302,7 @@ test('a start that no peer sees as a return is a restart only if the clocks are 
   const at = (time, what) => serf(`2026-03-04T${time}Z`, what)
   const hosts = { alder: [at('09:09:40', 'Join'), at('09:10:00', 'Failed')], cedar: [at('09:10:40', 'Join')] }
   const endingOf = async (...args) => (await read(...args)).report.outages.map(({ ending }) => ending)
-  expect((await read(hosts)).stderr).toMatch(
-    /cedar\.log:2.*cedar starts 1.min after alder.*--offset cedar=-60s/,
-  )
+  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*cedar starts 1.min after alder/)
   expect(await endingOf(hosts, '--offset=cedar=-60s')).toEqual(['unknown'])
   expect(await endingOf(hosts, '--offset=alder=0s')).toEqual(['restarted'])
   expect(await endingOf({ ...hosts, alder: [...hosts.alder, at('09:10:41', 'Join')] })).toEqual(['restarted'])
@@ -327,7 +329,7 @@ describe('the evidence of a wrong clock', () => {
       alder: [at('09:09:40', 'Join'), suspect('09:10:00'), at('09:15:00', 'Failed'), at('09:15:30', 'Join')],
       cedar: [at('09:10:40', 'Join')],
     })
-    expect(stderr).toContain('--offset cedar=-60s')
+    expect(stderr).toMatch(/cedar starts 1.min after alder/)
   })
 
   describe('may be a return without a refutation of its own', () => {
@@ -340,7 +342,7 @@ describe('the evidence of a wrong clock', () => {
     test('which is refused, until an offset says whether the clock is wrong', async () => {
       const hosts = { ...refuted, birch: late }
       expect((await read(hosts)).stderr).toMatch(
-        /birch\.log:3.*comes back without a refutation.* 4.s away.*--offset cedar=4s\..*--offset birch=-4s\./,
+        /birch\.log:3.*comes back without a refutation.* 4.s away.*cedar and birch/,
       )
       expect((await read(hosts, '--offset=birch=-4s')).outages).toHaveLength(1)
       expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
@@ -362,9 +364,44 @@ describe('the evidence of a wrong clock', () => {
     const first = { alder: [suspect('09:10:02')], cedar: [refute('09:10:00', 'alder')] }
     expect((await read(first)).outages).toHaveLength(1)
     const hosts = { ...first, birch: [at('09:10:04', 'Failed')] }
-    expect((await read(hosts)).stderr).toContain('--offset cedar=2s or more')
+    expect((await read(hosts)).stderr).toMatch(/cedar reacts to an accusation 2.s before alder/)
     expect((await read(hosts, '--offset=cedar=2s')).outages).toHaveLength(1)
     expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
+  })
+
+  test('may be a reaction before its accusation, if there are several outages', async () => {
+    const hosts = (refutedAt) => ({
+      alder: [suspect('09:10:01'), suspect('09:10:08')],
+      cedar: [refute(refutedAt, 'alder'), refute('09:10:08', 'alder')],
+    })
+    expect((await read(hosts('09:09:59'))).stderr).toMatch(/cedar reacts to an accusation 2.s before alder/)
+    expect((await read(hosts('09:10:00.990'))).outages).toHaveLength(2)
+  })
+
+  describe('may be two outages of about the same length in Cassandra', () => {
+    const gossiper = (time, state) =>
+      `INFO  [GossipStage:1] 2026-03-04 ${time},000 Gossiper.java:1120 - InetAddress /10.0.0.3:7000 is now ${state}`
+    const down = (from, to) => [gossiper(from, 'DOWN'), gossiper(to, 'UP')]
+    const alder = down('09:10:00', '09:10:30')
+
+    test('which are refused, until an offset says whether the clock is wrong', async () => {
+      const hosts = { alder, birch: down('09:11:06', '09:11:30') }
+      expect((await read(hosts)).stderr).toMatch(/birch\.log:2, birch logs an outage 1.min 6.s after alder/)
+      expect((await read(hosts, '--offset=birch=-60s')).outages).toEqual(ONE)
+      expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
+    })
+
+    test.each([
+      ['a host logs both', { alder, birch: [...alder, ...down('09:11:06', '09:11:30')] }],
+      ['their lengths differ', { alder, birch: down('09:11:00', '09:12:00') }],
+      ['they are far apart', { alder, birch: down('09:21:00', '09:21:30') }],
+      [
+        'they are too short for every host to notice',
+        { alder: down('09:10:00', '09:10:02'), birch: down('09:11:00', '09:11:02') },
+      ],
+    ])('unless %s', async (_, hosts) => {
+      expect((await read(hosts)).outages).toHaveLength(2)
+    })
   })
 })
 
@@ -417,15 +454,29 @@ describe('hosts that log the same changes at different times', () => {
   test('are refused, and the odd clock is named', async () => {
     const hosts = { alder: ahead, birch: IN_UTC, elm: IN_UTC }
     expect((await read(hosts)).stderr).toMatch(
-      /alder\.log:2.* alder is 1.min ahead.*add --offset alder=-60s\./,
+      /alder\.log:2.* alder is about 1.min late.*add --offset alder=0s\./,
     )
     expect((await read(hosts, '--offset=alder=-60s')).outages).toEqual(ONE)
     expect((await read(hosts, '--offset=alder=0s')).outages).toHaveLength(2)
   })
 
+  test('are refused until every wrong clock has its offset', async () => {
+    const hosts = { alder: ahead, birch: IN_UTC, elm: IN_UTC, fir: outage('2026-03-04T09:08:#Z') }
+    expect((await read(hosts, '--offset=alder=-50s')).stderr).toMatch(/fir is about 2.min early/)
+    expect((await read(hosts, '--offset=alder=-60s', '--offset=fir=120s')).outages).toEqual(ONE)
+  })
+
   test('are not refused if the outages stay the same', async () => {
     const late = [serf('2026-03-04T09:10:05Z', 'Failed'), serf('2026-03-04T09:10:35Z', 'Join')]
     expect((await read({ alder: late, birch: IN_UTC, elm: IN_UTC })).outages).toEqual(ONE)
+  })
+
+  test('are refused if a member flaps, since an estimate cannot show that its outages stay the same', async () => {
+    const twice = (seconds) =>
+      seconds.map((second, index) => serf(`2026-03-04T09:10:${second}Z`, index % 2 ? 'Join' : 'Failed'))
+    const right = twice([10, 20, 28, 50])
+    const { stderr } = await read({ alder: twice([13, 23, 31, 53]), birch: right, elm: right })
+    expect(stderr).toMatch(/alder is about 3.s late/)
   })
 
   test('have two outages if their lengths differ, or if a host logs both', async () => {

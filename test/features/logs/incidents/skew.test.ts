@@ -11,7 +11,6 @@ import { CAUSES, CONSECUTIVE, type HostLogs, recordedIncidents, timeOf } from '.
 import { simulatedIncidents } from './simulate.ts'
 
 const TRIALS = 3
-const MAX_QUESTIONS = 9
 
 function withSkew(logs: HostLogs, nextSeconds: () => number): HostLogs {
   const shifted = Object.entries(logs).map(([host, lines]) => {
@@ -22,25 +21,16 @@ function withSkew(logs: HostLogs, nextSeconds: () => number): HostLogs {
   return Object.fromEntries(shifted)
 }
 
-/** Counts the outages, and accepts every offset that a question suggests. An offset of 0 says that the clocks are right. */
-async function countIn(hosts: HostLogs, offsetsMs = new Map()) {
+/** Counts the outages with the times as logged. */
+async function countIn(hosts: HostLogs) {
   const read = await readLogs(
     Object.entries(hosts).map(([host, lines]) => textFile(`${host}.log`, lines.join('\n'))),
   )
-  if (!read.ok) return { count: 0, isAsked: false }
-  for (let questions = 0; ; questions++) {
-    const built = buildIncident(read.value, { offsetsMs })
-    const outages = outagesOf(built.incident)
-    const doubt = timeDoubtOf(read.value, { offsetsMs }, { ...built, outages })
-    if (!doubt || questions === MAX_QUESTIONS) return { count: outages.length, isAsked: questions > 0 }
-    if (doubt.kind === 'clock') offsetsMs.set(doubt.behind.host, doubt.gapMs)
-    if (doubt.kind === 'late-start') offsetsMs.set(doubt.ahead.host, -doubt.gapMs)
-    if (doubt.kind === 'unanswered' || doubt.kind === 'return') {
-      const isAhead = doubt.line.file === `${doubt.ahead.name}.log`
-      offsetsMs.set((isAhead ? doubt.ahead : doubt.behind).host, isAhead ? -doubt.gapMs : doubt.gapMs)
-    }
-    if (doubt.kind === 'skew') for (const { host, offsetMs } of doubt.clocks) offsetsMs.set(host, offsetMs)
-  }
+  if (!read.ok) return { count: 0, isAsked: false, inversions: [] }
+  const built = buildIncident(read.value, {})
+  const outages = outagesOf(built.incident)
+  const isAsked = timeDoubtOf(read.value, {}, { ...built, outages }) !== undefined
+  return { count: outages.length, isAsked, inversions: built.summary.inversions }
 }
 
 slowTest(
@@ -60,23 +50,19 @@ slowTest(
     for (const seconds of [0, 2, 10, 45]) {
       const results = []
       for (const { logs } of incidents) {
-        const truth = await countIn(logs, new Map([['web-1', 0]]))
+        const truth = await countIn(logs)
         for (let trial = 0; trial < TRIALS; trial++) {
-          const { count, isAsked } = await countIn(
+          const { count, isAsked, inversions } = await countIn(
             withSkew(logs, () => Math.round((2 * random() - 1) * seconds)),
           )
-          results.push({ isAsked, isWrong: count !== truth.count })
+          results.push({ isAsked, isWrong: count !== truth.count, inversions })
         }
       }
       const asked = results.filter(({ isAsked }) => isAsked)
-      const wrong = (some) => some.filter(({ isWrong }) => isWrong).length
-      const cells = [
-        `${seconds} s`,
-        results.length,
-        wrong(results) - wrong(asked),
-        asked.length,
-        wrong(asked),
-      ]
+      const missed = results.filter(({ isAsked, isWrong }) => isWrong && !isAsked)
+      // A note about a wrong clock is no substitute for the question.
+      expect(missed.flatMap(({ inversions }) => inversions)).toEqual([])
+      const cells = [`${seconds} s`, results.length, asked.length, missed.length]
       rows.push(`| ${cells.join(' | ')} |`)
     }
     const manual = readFileSync(new URL('../../../../docs/logs.md', import.meta.url), 'utf8')

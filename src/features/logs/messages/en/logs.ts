@@ -48,7 +48,8 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
     zoneOf: (name: string): string => `Time zone of ${name}`,
     firstYear: 'Year in which the logs begin',
     clocksAgree: 'Keep the times: the clocks are right',
-    alignClocks: 'Correct the clocks as the logs suggest',
+    enterOffsets:
+      'Enter an offset for each host whose clock is wrong, such as -2 s for a clock that is 2 s ahead.',
     unanswered: 'Choose …',
     proceed: 'Continue',
     whoWrote: (file: string): string => `Which host wrote ${file}?`,

@@ -44,7 +44,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
   zoneOf: (name) => `${name} 的时区`,
   firstYear: '日志开始的年份',
   clocksAgree: '时钟无误，保持原样',
-  alignClocks: '按日志推断的偏移校正时钟',
+  enterOffsets: '请为时钟不准的主机输入偏移量。例如，时钟快 2 秒就输入 -2 s。',
   unanswered: '请选择…',
   proceed: '继续',
   whoWrote: (file) => `${file} 是哪台主机的日志？`,
