@@ -103,6 +103,7 @@ const FEATURE_ROWS: Table = {
     'features/experiments',
     'features/experiments/messages',
     'jsonc-parser',
+    'unbash',
     'yaml',
   ],
   'features/experiments/messages': ['sim/core', 'locales'],

@@ -56,6 +56,16 @@ export const withExpressions = (text: string): string => withoutComments(text.re
 /** Also drops the placeholders that fill a line, which no parser would accept. */
 export const withoutTemplates = (text: string): string => withPlaceholders(text).replace(ALONE, '')
 
+/** Such a line would break YAML, but a shell's block must not be empty. */
+const VARIABLE_ALONE = new RegExp(String.raw`^(?<!(?:then|else|do|\{)\n)[ \t]*\$${PLACEHOLDER}[ \t]*$`, 'gm')
+
+/** Drops a template's statements and turns its expressions into variables, so that a shell's parser accepts it. */
+export function withShellVariables(text: string): string {
+  const toVariable = (expression: string): string =>
+    expression.startsWith('$') ? expression : `$${PLACEHOLDER}`
+  return text.replace(STATEMENT, blank).replace(EXPRESSION, toVariable).replace(VARIABLE_ALONE, '')
+}
+
 /** The ways to name a container's variable and leave its value to the host or to another resource. */
 const PASSED_VARIABLE = new RegExp(
   [

@@ -1,6 +1,11 @@
 /** Finds the settings that are in force only if a condition holds. The advisor cannot evaluate one. */
+import { lineAt, withShellVariables } from './clean.ts'
+import type { Entry } from './entries.ts'
 import { type Written, withoutOverridden } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
+import { MARK } from './scripts.ts'
+import { type Reach, reachOf } from './shell.ts'
+import { parseValue } from './values.ts'
 
 /** The part of a text that a condition governs, as offsets. */
 interface Branch {
@@ -13,34 +18,6 @@ const TEMPLATES = [
   /\{\{-? *(?:(?<branch>if|with)|(?<block>range|define|block)|end)\b/g, // Go's templates
   /(?:\{%|%\{)[-~+]? *(?:(?<branch>if)|endif)\b/g, // Jinja and Terraform
   /<%-? *(?:(?<branch>if|unless)\b|end\b|(?<block>[^%\n]{0,200}\bdo\b))/g, // ERB
-]
-const SHELL_BLOCKS = [
-  /(?<branch>\bif\b.{0,200}?(?:; *|\n[ \t]*)then)\b|(?:^[ \t]*|; *)fi\b/gm,
-  /(?<branch>\bcase \S.{0,200}? in)\s|\besac\b/g,
-]
-const COMMAND_START = /(?<=(?:^|[;&|{!"':>]|- |(?<!\$)\(|\b(?:RUN|CMD|do))[ \t]{0,200})/.source
-/** The commands that ask a question. Any other before `&&`, such as `cd`, is a step that is meant to succeed. */
-const QUESTIONS = [
-  /\[\[? .{1,200}? \]\]?(?: ?\)|; \})?/,
-  /\(\(.{1,200}?\)\)/,
-  /(?:test |grep |which |command -v |(?:is|has)_)(?:"[^"\n]*"|'[^'\n]*'|\([^()\n]*\)|[^;&|()"'\n]){0,200}/,
-  /(?<=^[ \t]{0,200})"?\$\{?\w+\}?"?/,
-].map(({ source }) => source)
-/** The first lookahead spares the search backwards from every space. */
-const TEST = String.raw`(?=\S)${COMMAND_START}(?:${QUESTIONS.join('|')})[\s\\]{0,200}`
-/** The parts of a command that may hold a semicolon or a line break without ending it. */
-const ENCLOSED = [
-  /<<-? *["']?(?<marker>[A-Za-z_]\w*)[\s\S]*?(?:\n[ \t]*\k<marker>\b|(?![\s\S]))/,
-  /\{\s[\s\S]{0,5000}?[;\n][ \t]*\}/,
-  /\([^()]*\)/,
-  /="[^"]*"|"[^"\n]*"|'[^'\n]*'/,
-  /\\\n|(?:&&|\|\|)\s*/,
-].map(({ source }) => source)
-const COMMAND_PART = `(?:${ENCLOSED.join('|')}|[^;)\\n])`
-/** What runs only after a test succeeds or a command fails. In `a || b && c`, `c` follows either outcome of `a`. */
-const SHELL_CHAINS = [
-  new RegExp(`${TEST}(?=&&)${COMMAND_PART}*`, 'gm'),
-  new RegExp(String.raw`(?:${TEST})?(?=\|\|)(?:(?!&&)${COMMAND_PART})*`, 'gm'),
 ]
 /** An item of a YAML list with all of its lines. The lookahead lets the items inside it match too. */
 const LIST_ITEM = /^(?=(?<item>(?<lead>(?<indent> *)- +).*(?:\n+\k<indent> .*|\n *$)*))/gm
@@ -69,64 +46,73 @@ function ansibleBranches(code: string): Branch[] {
   })
 }
 
-function chainsIn(code: string, chain: RegExp): Branch[] {
-  return Array.from(code.matchAll(chain), ({ 0: command, index }) => {
-    const before = code.slice(Math.max(0, index - 1000), index).replace(/^[\s\S]*\n/, '')
-    const end = command.search(closerOf(before))
-    return { start: index, end: index + (end < 0 ? command.length : end) }
-  })
-}
-
-/** A chain ends with the string or the expression in which it began, as a health check's does in a line of JSON. */
-function closerOf(before: string): RegExp {
-  const unclosed = before.replace(/\\.|"(?:\\.|[^"\\])*"|`[^`]*`|\{\{.*?\}\}/g, '')
-  if (unclosed.includes('`')) return /`/
-  if (unclosed.includes('{{')) return /\}\}/
-  return unclosed.includes('"') ? /(?<!\\)"/ : /$/
-}
-
-/** Returns the branches of a template, a shell script or an Ansible playbook. */
-export function branchesOf(text: string): Branch[] {
+/** Returns the branches of a template or an Ansible playbook. */
+function branchesOf(text: string): Branch[] {
   // Spaces keep the offsets. A template's statements work even in a comment.
   const code = text.replace(/(?<!\S)#.*/g, ({ length }) => ' '.repeat(length))
-  const blocks = [
-    ...TEMPLATES.flatMap((syntax) => branchesIn(text, syntax)),
-    ...SHELL_BLOCKS.flatMap((syntax) => branchesIn(code, syntax)),
-  ]
+  const blocks = TEMPLATES.flatMap((syntax) => branchesIn(text, syntax))
   return [
     ...blocks.filter(({ start }) => !WHOLE_RESOURCE.test(text.slice(start, start + 1000))),
-    ...SHELL_CHAINS.flatMap((chain) => chainsIn(code, chain)),
     ...ansibleBranches(code),
   ]
 }
 
-/** `code` has no comments or strings. A branch that also creates the configuration, at `createdAt`, decides nothing. */
-export function goBranches(code: string, createdAt: number): Branch[] {
-  return branchesIn(code, GO_BRACE).filter(({ start, end }) => createdAt < start || createdAt > end)
+/** Returns the offsets in `text` of the keys that give a setting its value. */
+function placesOf(written: Written, text: string): number[] {
+  const { system, setting } = written
+  const lineStarts = [0, ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1)]
+  const name = setting.key.replace(/[_-]/g, '[._-]?')
+  const numberIn = (entry?: Entry): number | null => parseValue(system, setting, entry?.text.trim() ?? '')
+  // A flag in a branch overrides the file only if the condition holds, and so does a later line.
+  const entries = withoutOverridden(written, [])
+  const lines = entries.filter((one) => numberIn(one) === numberIn(entries.at(-1))).map(({ line }) => line)
+  return [...new Set(lines)]
+    .sort((a, b) => a - b)
+    .flatMap((line) => {
+      const from = lineStarts[line - 1] ?? 0
+      const content = text.slice(from, lineStarts[line])
+      // A branch may begin or end in the middle of the line, and its test may name the setting too.
+      const keys = [...content.matchAll(new RegExp(`${name}(?=["'\\\\ \\t=:,]{1,20}\\d)`, 'gi'))]
+      if (keys.length > 0) return keys.map(({ index }) => from + index)
+      const key = content.search(new RegExp(name, 'i'))
+      return from + (key >= 0 ? key : Math.max(0, content.search(/\w/)))
+    })
 }
 
-/** Reports the first setting that only branches of `text` give. */
-export function findConditional(
+/** Reports the first setting that is given only in `branches`, or only at places that a script may skip. */
+function findFirst(
   written: readonly Written[],
   text: string,
   branches: readonly Branch[],
+  reachAt: (places: readonly number[]) => Reach,
 ): readonly ConfigError[] {
-  if (branches.length === 0) return []
-  const lineStarts = [0, ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1)]
-  function isInBranch(line: number, key: string): boolean {
-    const from = lineStarts[line - 1] ?? 0
-    // A branch may begin or end in the middle of the line.
-    const name = new RegExp(key.replace(/[_-]/g, '[._-]?'), 'i')
-    const at = from + Math.max(0, text.slice(from, lineStarts[line]).search(name))
-    return branches.some(({ start, end }) => start < at && at < end)
-  }
   for (const one of written) {
-    const { system, setting } = one
-    // A flag in a branch overrides the file only if the condition holds.
-    const entries = withoutOverridden(one, [])
-    const [first] = entries
-    if (first && entries.every(({ line }) => isInBranch(line, setting.key)))
-      return [{ code: 'conditional', line: first.line, system, setting }]
+    const places = placesOf(one, text)
+    if (places[0] === undefined) continue
+    const at = { line: lineAt(text, places[0]), system: one.system, setting: one.setting }
+    const outside = places.filter((place) => !branches.some(({ start, end }) => start < place && place < end))
+    if (outside.length === 0) return [{ code: 'conditional', ...at }]
+    const reach = reachAt(outside)
+    if (reach === 'unreadable') return [{ code: 'script', ...at }]
+    if (reach === 'not-always') return [{ code: 'conditional', ...at, isInScript: true }]
   }
   return []
+}
+
+/** Reports the first setting that depends on a condition of a template, a playbook or a shell script. */
+export function findConditional(written: readonly Written[], text: string): readonly ConfigError[] {
+  return findFirst(written, text, branchesOf(text), (places) => {
+    const pieces = [0, ...places].map((start, index) => text.slice(start, places[index]))
+    return reachOf(withShellVariables(pieces.join(MARK)))
+  })
+}
+
+/** `code` has no comments or strings. A branch that also creates the configuration, at `createdAt`, decides nothing. */
+export function findConditionalInGo(
+  written: readonly Written[],
+  code: string,
+  createdAt: number,
+): readonly ConfigError[] {
+  const branches = branchesIn(code, GO_BRACE).filter(({ start, end }) => createdAt < start || createdAt > end)
+  return findFirst(written, code, branches, () => 'always')
 }

@@ -33,8 +33,10 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
       return errors.misspelt(error.line, error.name, error.setting.key)
     case 'placeholder':
     case 'unread':
-    case 'conditional':
+    case 'script':
       return errors[error.code](error.line, error.setting.key)
+    case 'conditional':
+      return errors[error.isInScript ? 'skipped' : 'conditional'](error.line, error.setting.key)
     default: {
       const { code, line, system, setting } = error
       const [minimum, maximum] = [setting.minimum, setting.maximum].map((one) =>

@@ -1,7 +1,7 @@
 /** Reads the settings of memberlist or Serf from Go. Only constant expressions have a value. */
 import { type Setting, SYSTEMS, type System } from '../advisor/systems.ts'
 import { blank, lineAt, PLACEHOLDER } from './clean.ts'
-import { findConditional, goBranches } from './conditions.ts'
+import { findConditionalInGo } from './conditions.ts'
 import type { Written } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
 
@@ -60,7 +60,7 @@ export function readGo(text: string, chosenId?: string): GoConfig | null {
   if (!system || isLiteral)
     return { system: undefined, isChosen: false, written: [], errors: [{ code: 'no-profile' }] }
   const createdAt = first?.index ?? code.indexOf('serf.DefaultConfig(')
-  const conditional = findConditional(written, code, goBranches(code, createdAt))
+  const conditional = findConditionalInGo(written, code, createdAt)
   return { system, isChosen: named === undefined, written, errors, conditional }
 }
 

@@ -23,7 +23,8 @@ export type ConfigError =
   /** `pool` is the `id` of the only system that it affects. */
   | { readonly code: 'template'; readonly line: number; readonly pool?: string }
   | { readonly code: 'two-clusters'; readonly line: number; readonly otherLine: number }
-  | AtSetting<'bad-value' | 'out-of-range' | 'placeholder' | 'unread' | 'conditional'>
+  | AtSetting<'bad-value' | 'out-of-range' | 'placeholder' | 'unread' | 'script'>
+  | (AtSetting<'conditional'> & { readonly isInScript?: boolean })
   | (AtSetting<'conflict'> & { readonly otherLine: number })
   | (AtSetting<'misspelt'> & { readonly name: string })
 

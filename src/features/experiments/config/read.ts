@@ -7,7 +7,7 @@ import { groupBy } from '../../../sim/core/lists.ts'
 import { type Settings, SYSTEMS, type System } from '../advisor/systems.ts'
 import { findTwoCharts, ignoredByChart } from './charts.ts'
 import { lineAt, tidy, withoutComments, withoutTemplates, withPassedVariables } from './clean.ts'
-import { branchesOf, findConditional } from './conditions.ts'
+import { findConditional } from './conditions.ts'
 import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
 import { readGo } from './go.ts'
@@ -169,7 +169,7 @@ export function readConfig(input: string, chosenId?: string): Config {
   if (errors.every(({ code }) => code === 'placeholder'))
     errors.push(
       ...findTwoCharts(written),
-      ...findConditional(written, original, branchesOf(original)),
+      ...findConditional(written, original),
       ...findFlagInExpression(detected, written, original),
       ...findTemplated(detected, written, original),
     )

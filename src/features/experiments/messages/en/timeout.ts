@@ -123,6 +123,10 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `Line ${line}: ${key} could not be read here. Write it with its value as the system’s own file has it, or delete the line if it is about something else.`,
       conditional: (line: number, key: string): string =>
         `Line ${line}: ${key} is set only if a condition holds. Remove the condition if it holds, and the setting if it does not.`,
+      skipped: (line: number, key: string): string =>
+        `Line ${line}: the script may skip ${key}, because it is under a condition, in a function or loop that may not run, or after an exit, return or exec. Give only the commands that run on your nodes.`,
+      script: (line: number, key: string): string =>
+        `Line ${line}: the script around ${key} has a syntax error or is too complex to follow. Give only the commands that run on your nodes.`,
       misspelt: (line: number, name: string, key: string): string =>
         `Line ${line}: ${name} was not read. Did you mean ${key}? Correct the name, or delete the line.`,
       placeholder: (line: number, key: string): string =>

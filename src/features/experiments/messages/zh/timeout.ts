@@ -91,6 +91,10 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `第 ${line} 行：无法读取此处的 ${key}。请按该系统配置文件的写法写出它的值；如果此行与 Gossip 无关，请删除。`,
       conditional: (line, key) =>
         `第 ${line} 行：只有条件成立时才会设置 ${key}。如果条件成立，请去掉该条件；否则请删除此设置。`,
+      skipped: (line, key) =>
+        `第 ${line} 行：脚本可能会跳过 ${key}，因为它受条件控制、位于不一定执行的函数或循环中，或位于 exit、return 或 exec 之后。请只提供节点上实际执行的命令。`,
+      script: (line, key) =>
+        `第 ${line} 行：${key} 所在的脚本有语法错误，或过于复杂而无法分析。请只提供节点上实际执行的命令。`,
       misspelt: (line, name, key) =>
         `第 ${line} 行：未读取 ${name}。是否应为 ${key}？请更正名称，或删除此行。`,
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,

@@ -1,0 +1,239 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: Shells write substitutions that way.
+/** A setting in a shell script counts only if every run that does not abort reaches it. */
+import { describe, expect, test } from 'vitest'
+import { readConfig } from '../../../../src/features/experiments/config/read.ts'
+
+/** The errors as `code@line`, or else the values. */
+function outcome(text) {
+  const { systems, errors } = readConfig(text)
+  if (errors.length > 0) return errors.map(({ code, line }) => `${code}@${line}`).join('; ')
+  return systems.flatMap(({ found }) => found.map(({ value }) => value)).join(' ')
+}
+
+const LINE = 'cluster-node-timeout 9000'
+const START = `redis-server --${LINE}`
+const ASSIGN = `ARGS="--${LINE}"`
+const APPEND = `echo "${LINE}" >> redis.conf`
+const RUN = 'redis-server redis.conf $ARGS'
+const DEV = '[ "$ENV" = dev ]'
+
+const lineOf = (text) => text.split('\n').findIndex((line) => line.includes('9000')) + 1
+
+function check(title, { read, refused }) {
+  describe(title, () => {
+    test.each(read)('%j is read', (text) => expect(outcome(text)).toBe('9000'))
+    test.each(refused)('%j is refused', (text) => expect(outcome(text)).toBe(`conditional@${lineOf(text)}`))
+  })
+}
+
+check('a function', {
+  read: [
+    `main() {\n  ${START}\n}\nmain "$@"`,
+    `function configure {\n  ${APPEND}\n}\nmain() { configure; ${RUN}; }\nmain`,
+    `conf() { echo "${LINE}"; }\necho "$(conf)" > redis.conf\n${RUN}`,
+    `conf() { echo "${LINE}"; }\nconf | tee redis.conf\n${RUN}`,
+    `start() { ${START} || start; }\nstart`,
+    `main() { ${START}; }\nif [[ "\${BASH_SOURCE[0]}" == "$0" ]]; then\n  main "$@"\nfi`,
+    `main() { ${START}; }\n[ "$0" != "$BASH_SOURCE" ] || main`,
+    `_main() { ${START}; }\nif ! _is_sourced; then\n  _main "$@"\nfi`,
+  ],
+  refused: [
+    `tune() {\n  ${APPEND}\n}\n${RUN}`,
+    `start() {\n  ${START}\n}`,
+    `tune() { ${APPEND}; }\nif ${DEV}; then tune; fi\n${RUN}`,
+    `tune() { ${APPEND}; }\nmain() { tune; }\n${RUN}`,
+    `tune() { ${APPEND}; }\ntrap tune HUP\necho tune\n${RUN}`,
+    `tune() { ${APPEND}; }\nin_dev() { ${DEV} && "$@"; }\nin_dev tune\n${RUN}`,
+    `tune() { ${APPEND}; }\ntune() { :; }\ntune\n${RUN}`,
+    `tune() { :; }\nif ${DEV}; then\n  tune() { ${APPEND}; }\nfi\ntune\n${RUN}`,
+    `tune() { ${APPEND}; }\necho \${DONE:-$(tune)}\n${RUN}`,
+    `main() { ${START}; }\nif [[ "\${BASH_SOURCE[0]}" != "$0" ]]; then main; fi`,
+  ],
+})
+
+check('an early end', {
+  read: [
+    `set -e\n[ -n "$IP" ] || exit 1\n${START}`,
+    `if [ -z "$IP" ]; then\n  echo usage >&2\n  exit 2\nfi\n${START}`,
+    `cd /data || exit\n${START}`,
+    `prepare\nrc=$?\nif [ $rc -ne 0 ]; then exit $rc; fi\n${START}`,
+    `if [ $# = 0 ]; then\n  echo "Usage: $0 IP"\n  exit\nfi\n${START}`,
+    `usage() { cat help.txt; exit 0; }\ncase $1 in --help) usage ;; esac\n${START}`,
+    `prepare || exit $?\n${START}`,
+    `die() { echo "$1"; exit 1; }\nprepare || die failed\n${START}`,
+    `(${DEV} && exit 0)\n${START}`,
+    `log() { ${DEV} || return 0; echo "$1"; }\nlog starting\n${START}`,
+    `exec > /var/log/boot.log 2>&1\n${START}`,
+    `if [ "$(id -u)" = 0 ]; then\n  exec gosu redis "$0" "$@"\nfi\nexec ${START}`,
+    `main() {\n  [ -n "$IP" ] || return 1\n  ${START}\n}\nmain`,
+    `set -euo pipefail\ntune() { probe || return 1; ${APPEND}; }\ntune\n${RUN}`,
+    `tune() { probe || return 1; ${APPEND}; }\ntune || exit 1\n${RUN}`,
+    `${START}\n${DEV} && exit 0\nexit 1`,
+  ],
+  refused: [
+    `${DEV} && exit 0\n${APPEND}`,
+    `${DEV} && exit\n${APPEND}`,
+    `if [ $rc -eq 0 ]; then exit $rc; fi\n${APPEND}`,
+    `if [ $done -ne 0 ]; then exit $rc; fi\n${APPEND}`,
+    `if ${DEV}; then\n  usage\n  ${RUN}\n  exit\nfi\n${START}`,
+    `mkdir /lock || exit 0\n${APPEND}`,
+    `probe || { echo skipped; exit; }\n${APPEND}`,
+    `if ${DEV}; then\n  ${RUN}\n  exit $CODE\nfi\n${START}`,
+    `if ${DEV}; then\n  exec ${RUN}\nfi\nexec ${START}`,
+    `exec ${RUN}\n${APPEND}`,
+    `exit 1\n${APPEND}`,
+    `${DEV} || return\n${APPEND}`,
+    `finish() { exit 0; }\n${DEV} && finish\n${APPEND}`,
+    `tune() {\n  ${DEV} || return 0\n  ${APPEND}\n}\ntune\n${RUN}`,
+    `tune() { probe || return 1; ${APPEND}; }\ntune\n${RUN}`,
+    `set -e\ntune() { probe || return 1; ${APPEND}; }\ntune || true\n${RUN}`,
+    `set -e\nset +e\ntune() { probe || return 1; ${APPEND}; }\ntune\n${RUN}`,
+    `(${DEV} || exit 1; ${APPEND})\n${RUN}`,
+    `${DEV} && ${ASSIGN}\n${RUN}\nexit 1`,
+  ],
+})
+
+check('a branch', {
+  read: [
+    `if ${DEV}; then\n  ${START} --loglevel debug\nelse\n  ${START}\nfi`,
+    `if [ -n "$IP" ]; then ${START}; else exit 1; fi`,
+    `case $1 in\n  start) ${START} ;;\n  *) exit 1 ;;\nesac`,
+    `if ! ${START}; then echo failed; fi`,
+  ],
+  refused: [
+    `if a; then ${START}; elif b; then ${RUN}; else exit 1; fi`,
+    `case $1 in\n  a) ${ASSIGN} ;;\n  b) exit 1 ;;\nesac\n${RUN}`,
+    `if mkdir /lock; then ${APPEND}; fi\n${RUN}`,
+    `if grep -q "${LINE}" redis.conf; then echo slow; fi\n${RUN}`,
+    `redis-server $(${DEV} && echo --${LINE} --port 7000)`,
+  ],
+})
+
+check('a chain', {
+  read: [
+    `cd /data && exec ${START}`,
+    `sudo apt-get install -y redis && ${APPEND}\n${RUN}`,
+    `wait-for-dns && ${START}`,
+    `wait-for-dns && ./node.sh --${LINE}`,
+    `wait-for-dns && ${APPEND} && ${RUN}`,
+    `wait-for-dns && ${APPEND} || exit 1\n${RUN}`,
+    `sed -i 's|^#||; s|^$|${LINE} |' redis.conf`,
+  ],
+  refused: [
+    `in_staging && ${ASSIGN}\n${RUN}`,
+    `set -e\nin_staging && ${APPEND}\n${RUN}`,
+    `in_staging && ${APPEND}`,
+    `in_staging && exec ${START}\nexec ${RUN}`,
+    `in_staging && ${START} || ${RUN}`,
+    `IP=$(getent hosts staging) && ${ASSIGN}\n${RUN}`,
+    `cd /staging && ${ASSIGN} || ARGS=\n${RUN}`,
+  ],
+})
+
+check('a loop', {
+  read: [
+    `for port in 7000 7001 7002; do ${START} --port $port; done`,
+    `for port in {7000..7005}; do\n  ${APPEND}\ndone`,
+    `for port in $(seq 7000 7005); do\n  ${APPEND}\ndone`,
+    `for port in $PORTS; do\n  $SERVER --${LINE} &\ndone\nwait`,
+    `for port in $PORTS; do\n  cat > $port.conf <<EOF\n${LINE}\ncluster-enabled yes\nEOF\ndone`,
+    `start() { ${START}; }\nwhile read -r port; do start; done < ports`,
+    `for ((i = 0; i < N; i++)); do ${APPEND}; ${RUN}; done`,
+    `until ${START}; do sleep 1; done`,
+    `await_seed() {\n  for i in $TRIES; do ping seed && return; done\n  exit 1\n}\nawait_seed\n${START}`,
+    `retry() { for i in 1 2 3; do "$@" && return; done; }\nstart() { ${START}; }\nretry start`,
+    `while [ $tries -lt 5 ]; do\n  ${START} && break\n  sleep 1\ndone`,
+    `while true; do\n  ${START}\ndone`,
+    `while :; do\n  ping -c1 seed && break\n  sleep 1\ndone\n${START}`,
+    `while :; do\n  for ip in $IPS; do ping $ip && break 2; done\ndone\n${START}`,
+  ],
+  refused: [
+    `for flag in $EXTRA; do\n  ${ASSIGN}\ndone\n${RUN}`,
+    `for file in /etc/slow/*; do ${APPEND}; done\n${RUN}`,
+    `for i in $(seq 1 0); do ${APPEND}; done\n${RUN}`,
+    `while ${DEV}; do\n  ${APPEND}\n  break\ndone\n${RUN}`,
+    `until probe; do ${APPEND}; done\n${RUN}`,
+    `for port in 7000 7001; do\n  [ -f $port.conf ] && continue\n  ${APPEND}\ndone`,
+    `for port in 7000 7001; do\n  if [ $port = 7000 ]; then ${START}; else ${RUN}; fi\ndone`,
+    `if ${DEV}; then\n  while true; do ${RUN}; done\nfi\n${START}`,
+  ],
+})
+
+const indented = (text, width) => text.replace(/^/gm, ' '.repeat(width))
+const HOSTS = {
+  'a YAML block': (script) =>
+    `services:\n  redis:\n    command:\n      - sh\n      - -c\n      - |\n${indented(script, 8)}`,
+  'a Helm template': (script) =>
+    `kind: ConfigMap\n{{ include "labels" . }}\ndata:\n  start.sh: |\n${indented(script, 4)}`,
+  'cloud-init': (script) =>
+    `#cloud-config\nruncmd:\n${script.replace(/^.+/gm, (line) => `  - ${JSON.stringify(line)}`)}`,
+  JSON: (script) => JSON.stringify({ command: ['sh', '-c', script] }),
+  Terraform: (script) =>
+    `resource "a" "b" {\n  tags = merge(var.tags)\n  user_data = <<-EOF\n${indented(script, 4)}\n  EOF\n}`,
+  'a Dockerfile’s heredoc': (script) => `FROM redis\nRUN <<END\n${script}\nEND\nCMD ["sh"]`,
+  'a Dockerfile’s CMD': (script) => `FROM redis\nCMD ${JSON.stringify(['sh', '-c', script])}`,
+  'a script that another writes': (script) => `cat > start.sh <<'END'\n${script}\nEND\nsh start.sh`,
+  'the string of sh -c': (script) => `docker run redis sh -c '${script}'`,
+  'a paste below YAML': (script) => `services:\n  redis:\n    image: redis\n#!/bin/sh\n${script}`,
+  'a paste below a Dockerfile': (script) => `FROM redis\nRUN if a; then b; fi\n#!/bin/sh\n${script}`,
+}
+for (const [name, inHost] of Object.entries(HOSTS))
+  check(`a script in ${name}`, {
+    read: [`start() {\n  ${START} --port 7000\n}\nprobe || exit 1\nstart`].map(inHost),
+    refused: [`start() {\n  ${START} --port 7000\n}\n${RUN}`, `probe && exit 0\n${START} --port 7000`].map(
+      inHost,
+    ),
+  })
+
+check('another file', {
+  read: [
+    `FROM redis\nRUN fetch-module \\\n  # A comment\n  && ${APPEND}\nCMD ["redis-server"]`,
+    `FROM redis\nRUN exit 0\nRUN ${APPEND}`,
+    `a:\n  command: sh -c "exit 0"\nb:\n  command: >\n    sh -c "IP=$$(hostname -i) &&\n    ${START}"`,
+    `[Service]\nDescription=Redis (it's clustered)\nExecStart=/bin/sh -c 'cd /data && exec ${START}'`,
+    `cluster:\n\t@for port in $(PORTS); do \\\n\t  ${START} --port $$port; \\\n\tdone`,
+    `#!/bin/sh\nexec redis-server redis.conf\n\nport 7000\n${LINE}`,
+    `cd /data && ${START}\necho a)`,
+    `start.sh: |\n  if a; then\n    {{ .Values.prepare }}\n  fi\n  ${START}`,
+    `def start():\n    return run(['redis-server', '--cluster-node-timeout', '9000'])`,
+    `a {\n  b = 1\n}\n#!/bin/sh\nif a; then b; fi\n${START}`,
+    `#!/bin/sh\nif a; then b; fi\nexec c\n\na {\n}\nenv {\n  REDIS_CLUSTER_NODE_TIMEOUT = 9000\n}`,
+  ],
+  refused: [
+    `FROM redis\nRUN fetch-module && ${APPEND}; echo done`,
+    `FROM redis\nRUN fetch-module && ${APPEND} || true`,
+    `runcmd:\n  - [ -f /etc/slow ] && ${START}`,
+    `[Service]\nDescription=Redis (it's clustered)\nExecStart=/bin/sh -c 'probe || ${START}'`,
+    `if ${DEV}; then\n  cat > a.yaml <<EOF\ncommand: ${START}\nEOF\nfi`,
+  ],
+})
+
+test('each setting of a script is judged by itself', () => {
+  const write = (setting) => `cat >> a.hcl <<EOF\ngossip_lan { ${setting} }\nEOF`
+  const script = `tune() {\n${write('gossip_nodes = 5')}\n}\n${write('suspicion_mult = 6')}\n`
+  expect(outcome(`${script}cd /x && exec consul agent`)).toBe('conditional@3')
+  expect(outcome(`${script}tune\ncd /x && exec consul agent`)).toBe('6 5')
+})
+
+test('a later line that may be skipped does not pass for an earlier one', () => {
+  const append = (ms) => `echo "\ncluster-node-timeout ${ms}\n" >> redis.conf`
+  expect(outcome(`${append(5000)}\ntune() {\n${append(9000)}\n}`)).toBe('conditional@6')
+})
+
+const calls = Array.from({ length: 40 }, (_, index) => `f${index + 1}() { f${index}; f${index}; }`)
+
+test.each([
+  ['an unclosed branch', `if ${DEV}; then\n  ${START}`],
+  ['an unclosed branch on one line', `if ${DEV}; then ${ASSIGN}`],
+  ['a syntax error above the setting', `echo a)\n${DEV} && exit 0\n${START}`],
+  ['deep substitutions', `#!/bin/sh\n${'$('.repeat(100_000)}\na && ${START}`],
+  ['too many heredocs', `#!/bin/sh\n${'<<A '.repeat(50_000)}\na && ${START}`],
+  ['deep nesting', `${'if a; then\n'.repeat(5000)}${START}\n${'fi\n'.repeat(5000)}`],
+  ['many unclosed heredocs', `${'a)\n<<A\n'.repeat(900)}a && ${START}`],
+  ['too many paths', `f0() { :; }\n${calls.join('\n')}\nf40\n${START}`],
+])('a script with %s is refused', (_, text) => expect(outcome(text)).toBe(`script@${lineOf(text)}`))
+
+test('a script of a million characters is read', () => {
+  const step = `# ${'note '.repeat(30)}\nprobe || exit 1\n`
+  expect(outcome(`${step.repeat(6000)}${START}`)).toBe('9000')
+})
