@@ -190,7 +190,7 @@ test('the page asks about clocks that differ, and quotes a kern.log only once it
     },
   ])
   const dialog = page.getByRole('dialog')
-  await expect(dialog).toContainText(/alder is about 1\smin late/)
+  await expect(dialog).toContainText(/alder is about 1\smin ahead/)
   const proceed = dialog.getByRole('button', { name: 'Continue' })
   await expect(proceed).toBeDisabled()
   await dialog.getByLabel('Clock offset of alder').fill('a minute')
@@ -253,6 +253,16 @@ test('logs that cannot be used say why and keep the run, and reading can be canc
   await closed
   await expect(dialog).toBeHidden()
   expect(await call(page, 'digest')).toBe(digest)
+})
+
+test('a log that is still being written is refused, and the dialog says to copy it', async ({ page }) => {
+  await openPage(page)
+  // The worker reads the file, and then the browser refuses it to the page because it has changed.
+  await page.evaluate(() => {
+    Blob.prototype.text = () => Promise.reject(new DOMException('', 'NotReadableError'))
+  })
+  await drop(page, OUTAGE)
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('still being written')
 })
 
 test('the summary asks who wrote a log, points out a wrong clock, and shows log text as text', async ({

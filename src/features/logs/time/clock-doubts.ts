@@ -31,10 +31,10 @@ interface Gap {
   readonly gapMs: number
 }
 
-/** Some hosts log the same changes later than the others do. `lagMs` is negative if they log them earlier. */
+/** Some hosts give the same changes later times than the others do, or earlier ones if `aheadMs` is negative. */
 interface Skew {
   readonly kind: 'skew'
-  readonly clocks: readonly (Clock & { readonly lagMs: number })[]
+  readonly clocks: readonly (Clock & { readonly aheadMs: number })[]
 }
 
 export type ClockDoubt = (Gap | Skew) & { readonly line: LogLine }
@@ -101,13 +101,13 @@ function* skewDoubts(reading: Reading): Generator<ClockDoubt> {
     .flatMap(({ id, member }) => {
       const offsetMs = skews.get(member)
       return offsetMs
-        ? { host: id, name: incident.members[member]?.name ?? '', member, lagMs: -offsetMs }
+        ? { host: id, name: incident.members[member]?.name ?? '', member, aheadMs: -offsetMs }
         : []
     })
-    .sort((a, b) => Math.abs(b.lagMs) - Math.abs(a.lagMs))
+    .sort((a, b) => Math.abs(b.aheadMs) - Math.abs(a.aheadMs))
   const [worst] = clocks
   if (!worst) return
-  const member = memberChangedBy(skews, reading) ?? flappingMember(Math.abs(worst.lagMs), reading)
+  const member = memberChangedBy(skews, reading) ?? flappingMember(Math.abs(worst.aheadMs), reading)
   if (member === undefined) return
   const lines = incident.events.filter(({ observer }) => observer === worst.member)
   const { line } =

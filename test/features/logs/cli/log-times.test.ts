@@ -225,7 +225,7 @@ test('a clock that splits an outage in two is refused, until an offset says whet
   const refuting = (time) => `2026-03-04T${time}Z [WARN] memberlist: Refuting a dead message (from: alder)`
   const hosts = { alder: IN_UTC, cedar: [refuting('09:09:00')] }
   expect((await read(hosts)).stderr).toMatch(
-    /cedar\.log:2.*cedar is about 1.min 30.s early.*--offset cedar=0s/,
+    /cedar\.log:2.*cedar is about 1.min 30.s behind.*--offset cedar=0s/,
   )
   for (const offset of ['60s', '90s'])
     expect((await read(hosts, `--offset=cedar=${offset}`)).outages).toEqual(ONE)
@@ -240,7 +240,7 @@ test('the wrong clock may be the accuser’s', async () => {
     birch: IN_UTC,
     cedar: ['2026-03-04T09:10:00Z [WARN] memberlist: Refuting a dead message (from: alder)'],
   }
-  expect((await read(hosts)).stderr).toMatch(/alder is about 5.min late/)
+  expect((await read(hosts)).stderr).toMatch(/alder is about 5.min ahead/)
   expect((await read(hosts, '--offset=alder=-300s')).outages).toEqual(ONE)
 })
 
@@ -454,7 +454,7 @@ describe('hosts that log the same changes at different times', () => {
   test('are refused, and the odd clock is named', async () => {
     const hosts = { alder: ahead, birch: IN_UTC, elm: IN_UTC }
     expect((await read(hosts)).stderr).toMatch(
-      /alder\.log:2.* alder is about 1.min late.*add --offset alder=0s\./,
+      /alder\.log:2.* alder is about 1.min ahead.*add --offset alder=0s\./,
     )
     expect((await read(hosts, '--offset=alder=-60s')).outages).toEqual(ONE)
     expect((await read(hosts, '--offset=alder=0s')).outages).toHaveLength(2)
@@ -462,7 +462,7 @@ describe('hosts that log the same changes at different times', () => {
 
   test('are refused until every wrong clock has its offset', async () => {
     const hosts = { alder: ahead, birch: IN_UTC, elm: IN_UTC, fir: outage('2026-03-04T09:08:#Z') }
-    expect((await read(hosts, '--offset=alder=-50s')).stderr).toMatch(/fir is about 2.min early/)
+    expect((await read(hosts, '--offset=alder=-50s')).stderr).toMatch(/fir is about 2.min behind/)
     expect((await read(hosts, '--offset=alder=-60s', '--offset=fir=120s')).outages).toEqual(ONE)
   })
 
@@ -476,7 +476,7 @@ describe('hosts that log the same changes at different times', () => {
       seconds.map((second, index) => serf(`2026-03-04T09:10:${second}Z`, index % 2 ? 'Join' : 'Failed'))
     const right = twice([10, 20, 28, 50])
     const { stderr } = await read({ alder: twice([13, 23, 31, 53]), birch: right, elm: right })
-    expect(stderr).toMatch(/alder is about 3.s late/)
+    expect(stderr).toMatch(/alder is about 3.s ahead/)
   })
 
   test('have two outages if their lengths differ, or if a host logs both', async () => {

@@ -285,8 +285,8 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `At ${place}, ${member} starts ${longDuration(gapMs)} after ${peer} logged its join, and no peer sees it come back. Either their clocks differ by about that much, or ${member} restarted.`,
         twin: (place: string, behind: string, ahead: string, gapMs: number): string =>
           `At ${place}, ${ahead} logs an outage ${longDuration(gapMs)} after ${behind} logs one of about the same length, and no host logs both. Either their clocks differ by about that much, or these are two outages.`,
-        skew: (place: string, clocks: readonly { name: string; lagMs: number }[]): string =>
-          `The hosts log the same changes at different times, as at ${place}, and the outages depend on whose clock is right. Compared with the others, ${names(clocks.map(({ name, lagMs }) => `${name} is about ${longDuration(Math.abs(lagMs))} ${lagMs > 0 ? 'late' : 'early'}`))}.`,
+        skew: (place: string, clocks: readonly { name: string; aheadMs: number }[]): string =>
+          `The hosts log the same changes at different times, as at ${place}, and the outages may depend on whose clock is right. Compared with the others, ${names(clocks.map(({ name, aheadMs }) => `${name} is about ${longDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead' : 'behind'}`))}.`,
         untimed: (place: string): string =>
           `The line at ${place} begins or ends an outage, but has no time that can be read. Add its time, or remove the line.`,
         unordered: (place: string): string =>

@@ -190,9 +190,12 @@ export const zhLogFindings = (format: Format): Messages => {
         twin: (place, behind, ahead, gapMs) =>
           `在 ${place}，${ahead} 记录了一次中断，比 ${behind} 记录的一次时长相近的中断晚 ${longDuration(gapMs)}，而且没有主机同时记录这两次。可能是两者的时钟大约相差这么多，也可能是两次不同的中断。`,
         skew: (place, clocks) =>
-          `各主机记录同一变化的时间不同（如 ${place}），中断的次数或时长取决于哪个时钟准确。与其他主机相比，${clocks
+          `各主机记录同一变化的时间不同（如 ${place}），中断的次数或时长可能取决于哪个时钟准确。与其他主机相比，${clocks
             .slice(0, MAX_NAMES + 1)
-            .map(({ name, lagMs }) => `${name} 约${lagMs > 0 ? '晚' : '早'} ${longDuration(Math.abs(lagMs))}`)
+            .map(
+              ({ name, aheadMs }) =>
+                `${name} 约${aheadMs > 0 ? '快' : '慢'} ${longDuration(Math.abs(aheadMs))}`,
+            )
             .join('，')}${clocks.length > MAX_NAMES + 1 ? '，等等' : ''}。`,
         untimed: (place) =>
           `${place} 记录了一次中断的开始或结束，但没有可识别的时间。请补上时间，或删除该行。`,
