@@ -60,11 +60,12 @@ const UNTIMED_LOG_LINE =
 const COMMENT = /^\s*(?:#|\/\/|;)/
 const TWO_WORDS = /\p{L}{3}[^\s:=]*[\s:=].*\p{L}{4}/u
 
+export const hasTime = (text: string): boolean => TIMED.test(text) || BARE_EPOCH.test(text)
+
 /** Whether a line shows that its file is a log. A configuration may have a time too, in a comment or as a bare value. */
 export function isLogLine(line: string): boolean {
   const text = line.slice(0, MAX_ENVELOPE_LENGTH)
-  const hasTime = TIMED.test(line) || BARE_EPOCH.test(text)
-  return hasTime ? !COMMENT.test(text) && TWO_WORDS.test(text) : UNTIMED_LOG_LINE.test(text)
+  return hasTime(line) ? !COMMENT.test(text) && TWO_WORDS.test(text) : UNTIMED_LOG_LINE.test(text)
 }
 
 export function createEntryReader(
@@ -199,7 +200,7 @@ export function createEntryReader(
       const isIndented = raw[0] === ' ' || raw[0] === '\t'
       const line = { text: unquote(raw.slice(0, MAX_ENTRY_LENGTH)), number: ++number, isIndented, host }
       // A shell command or logcli's line of common labels may contain a time, but neither is a log entry.
-      if ((TIMED.test(line.text) || BARE_EPOCH.test(line.text)) && !isPreamble(line.text)) {
+      if (hasTime(line.text) && !isPreamble(line.text)) {
         flush(line)
         return onTimedLine(line.text, host ?? heading)
       }

@@ -46,13 +46,20 @@ const HEADING_SHAPES = [
   /^(?:#{1,6} |\*\*|\/\/ |[-=*#_]{3}).*\p{L}|<==$/u,
   // A less usual prompt, such as `bash-5.1#` or `C:\consul>`.
   /[$#] [a-z]+ |^[A-Z]:\\.*>/,
-  // A numbered name.
-  /^[[(]?[a-z][a-z_.-]* ?\d{1,3}[\])]?$/i,
+  // A numbered name, but not the network interface with which a line of Cassandra's ends.
+  /^(?!\(e(?:th|n[os])\d)[[(]?[a-z][a-z_.-]* ?\d{1,3}[\])]?$/i,
 ]
+
+/** Whether a colon or a rule marks the line as a heading. */
+export const isMarkedHeading = (text: string): boolean => /[:：]$|^(?:#{1,6} |[-=*]{3}|\*\*|==> )/.test(text)
+
 const PROSE = /^\p{L}[\p{L}\d ,.'`()!?/-]*$/u
 /** What programs print without a time: stack traces, lists of errors, Consul's banner, journalctl's markers and bare numbers. */
 const OUTPUT =
   /^(?:at |\.{3} \d|\* |==> (?!.*<==$)|-- (?:Reboot|Boot|Logs|Journal) )|\w(?:Exception|Error)\b|[Bb]acktrace:|^\P{L}*$/u
+
+/** Whether the line is one that programs print without a time, other than a bare number. */
+export const isOutput = (text: string): boolean => /\p{L}/u.test(text) && OUTPUT.test(text)
 
 /** Whether the line reads like a person's sentence. */
 export const isSentence = (text: string): boolean =>
@@ -95,6 +102,14 @@ export function mayBeHeading(text: string, { afterGap, previous }: Position): bo
       ? HEADING_SHAPES
       : [...HEADING_SHAPES, ...LATER_HEADING_SHAPES]
   return shapes.some((shape) => shape.test(text)) || (afterGap && PROSE.test(text))
+}
+
+/** Whether a line looks like the rest of a word, and not like a remark, a heading or a program's output. */
+export function mayBeRestOfLine(text: string, afterHeading: boolean): boolean {
+  if (/^[\d.:-]*\d/.test(text)) return true
+  if (!/^[.-]?\w/.test(text) || /^[A-Z][a-z]/.test(text) || isSentence(text) || OUTPUT.test(text))
+    return false
+  return !mayBeHeading(text, { usesHeadings: true, afterGap: false, previous: afterHeading ? '' : undefined })
 }
 
 interface Position {

@@ -21,7 +21,8 @@ export const isPadding = (line: string): boolean => line === '' || line === '['
 
 /** Returns a function that rewrites the file chunk by chunk, or null if it needs none. `start` is its first chunk. */
 export function recordSplitterFor(start: string): RecordSplitter | null {
-  if (isLokiResponse(start)) return createStreamSplitter()
+  // A terminal may have wrapped the response within a key.
+  if (isLokiResponse(start.replace(/\r?\n/g, ''))) return createStreamSplitter()
   if (!RECORDS.test(start)) return null
   let depth = 0
   let isInString = false

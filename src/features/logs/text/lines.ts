@@ -3,7 +3,8 @@ import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
-import { createLineJoiner, wrapWidthOf } from './wrapped-lines.ts'
+import { brokenStringIn } from './unreadable.ts'
+import { createLineJoiner } from './wrapped-lines.ts'
 
 /** The part of a browser's `File` that the reader needs. */
 export interface LogFile {
@@ -71,7 +72,6 @@ export async function readLines(
   { onLine, onRead, onUnpacked }: Handlers,
 ): Promise<void> {
   let splitRecords: ReturnType<typeof recordSplitterFor> | undefined
-  let joiner: ReturnType<typeof createLineJoiner> | null | undefined
   const checkLength = (text: string): void => {
     if (text.length > limits.lineLength)
       throw new LogError({ code: 'line-too-long', file: file.name, maximum: limits.lineLength })
@@ -80,6 +80,7 @@ export async function readLines(
     checkLength(text)
     onLine(text, isBlankPadding)
   }
+  const joiner = createLineJoiner(limits.lineLength, passOn)
   const emit = (text: string): void => {
     // Searching for single characters is many times faster than either pattern.
     const isClean = !MARKS.some((mark) => text.includes(mark))
@@ -87,14 +88,19 @@ export async function readLines(
       ? text
       : text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
     const lines = plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')
-    if (joiner === undefined) {
-      const width = splitRecords ? undefined : wrapWidthOf(lines)
-      joiner = width ? createLineJoiner(width, passOn) : null
-    }
     for (const line of lines) {
-      if (joiner) joiner.push(line)
-      else passOn(line, splitRecords !== null && isPadding(line))
+      if (splitRecords) passOn(line, isPadding(line))
+      else joiner.push(line)
     }
+  }
+  let [jsonLines, lastJsonLine] = [0, '']
+  // The records are split before there are lines to join, so wrapped JSON has to be refused.
+  const checkStrings = (chunk: string): void => {
+    const lines = (lastJsonLine + chunk).split('\n')
+    const index = brokenStringIn(lines)
+    if (index >= 0) throw new LogError({ code: 'wrapped-name', file: file.name, line: jsonLines + index + 1 })
+    lastJsonLine = (lines.pop() as string).slice(-SLICE_BYTES)
+    jsonLines += lines.length
   }
   let decoder: InstanceType<typeof TextDecoder> | undefined
   let rest = ''
@@ -104,6 +110,7 @@ export async function readLines(
     // A crash or a rotation can leave a run of NULs.
     const decoded = decoder.decode(bytes, { stream: true }).replaceAll('\0', '')
     if (splitRecords === undefined) splitRecords = recordSplitterFor(decoded)
+    if (splitRecords) checkStrings(decoded)
     const text = splitRecords?.(decoded) ?? decoded
     // A CR at the very end may be the first half of a CRLF.
     const end = text.includes('\n') ? text.lastIndexOf('\n') : text.slice(0, -1).lastIndexOf('\r')
@@ -116,7 +123,7 @@ export async function readLines(
   }
   rest += splitRecords?.() ?? ''
   if (rest !== '') emit(rest)
-  joiner?.end()
+  joiner.end()
 }
 
 async function* chunksOf(

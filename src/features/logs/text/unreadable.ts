@@ -7,9 +7,28 @@ const PAGER_MARK = /(?<!<[^<>]{0,80}|[-=])>$/
 /** The cut may come before the words by which a message is recognised. */
 const CUT_AFTER_LOGGER = /(?:serf|memberlist)[\w.]{0,8}:.{0,30}>$/
 
+const UNINDENTED = /^ ?(?!\{")\S/
+const JSON_LINE = /^\s*[{["]|":|","/
+
+export const hasOpenQuote = (text: string): boolean => text.split(/(?<!\\)"/).length % 2 === 0
+
 /** Whether a pager has cut off a line that may be about membership. */
 export function isCutOff(line: string): boolean {
   return line.endsWith('>') && PAGER_MARK.test(line) && (mayHaveMessage(line) || CUT_AFTER_LOGGER.test(line))
+}
+
+/**
+ * Returns the index of the first line of JSON whose last string is closed on a later line. JSON allows no break there,
+ * and a program would have indented a new line.
+ */
+export function brokenStringIn(lines: readonly string[]): number {
+  return lines.findIndex((line, index) => {
+    if (!UNINDENTED.test(lines[index + 1] ?? '') || !JSON_LINE.test(line) || !hasOpenQuote(line)) return false
+    return lines
+      .slice(index + 1)
+      .find((later) => /"|^\s*$/.test(later))
+      ?.includes('"')
+  })
 }
 
 /** A name that ends an entry, and the text that it would begin if the next line continued it. */

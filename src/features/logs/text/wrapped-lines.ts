@@ -1,51 +1,141 @@
-/** Joins the lines that a terminal wrapped. It breaks every long line at the same column, even within a name. */
-import { isLogLine } from './entries.ts'
+/**
+ * Joins the lines that a terminal, `fold` or a mail program wrapped. They are joined on trial, as if broken at a column and
+ * as if broken between words. A trial is kept if the lines then say more about members, or if several go on in lower case.
+ */
+import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
+import { hasTime, isLogLine } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
-import { headingIn, isPreamble } from './headings.ts'
+import { isOutput, mayBeRestOfLine } from './headings.ts'
+import { areAllWhole, isFromLog, MAX_WIDTH, type Run, runsIn, widthOf } from './possible-wraps.ts'
+import { hasOpenQuote } from './unreadable.ts'
 
 type OnLine = (text: string, isPadding: boolean) => void
 
-const MIN_WIDTH = 60
-/** One line of the greatest length, with other text below it, is no sign of wrapping. */
-const MIN_WRAPS = 2
+/** Each block of this many characters is judged by itself, since the long lines of a log may come late. */
+const BLOCK_LENGTH = 65_536
+/** The last lines of a block are judged again with the next one, which may continue them. */
+const OVERLAP_LINES = 32
+/** Mail is wrapped at this column or before, and few logs have only lines that are so short. */
+const MAIL_WIDTH = 80
+/** If both trials say as much, this share of short lines shows that the breaks are between words. */
+const RAGGED_SHARE = 0.2
 
-function mayContinue(text: string): boolean {
-  if (!/^ {0,3}\S/.test(text) || startsLogLine(text) || isPreamble(text)) return false
-  // The end of a refutation, `from: alder)`, is no heading.
-  return text.endsWith(')') || headingIn(text, { usesHeadings: true, afterGap: false }) === undefined
+const LOWER_CASE = /^ ?[.:,/'-]? ?[a-z\d]/
+/** A wrongly joined name has a space, runs into a field or an address, or goes on after a whole address or Redis id. */
+const MISJOINED =
+  /[ =(]|^"[\w.-]*[a-z][\w-]*(?:\.\d+){3}[:"]|^"(?:\d+\.){3}(?:\d{4}|\d+[a-z]|\d+\.\d)|[\da-f]{40}[^"]/i
+/** The last words of long messages. Their last letters alone on a line would be taken for a host's name. */
+const LAST_WORD = /\b(?:agents|connection|misconfigured|received|refused|timeout|unreachable)$/
+const QUOTED_CELL = /^(?:[^{="]*[,;])?"/
+const CELL_QUOTES = /"("?)/g
+
+interface Trial {
+  readonly width: number
+  readonly runs: Run[]
+  /** The lines that end at a removed break. */
+  readonly broken: readonly string[]
+  readonly gain: number
 }
 
-/** Returns the terminal's width, if the first lines of a file show that it was wrapped. */
-export function wrapWidthOf(lines: readonly string[]): number | undefined {
-  const width = lines.reduce((most, line) => (line.length > most && isLogLine(line) ? line.length : most), 0)
-  const below = lines.filter((_, index) => lines[index - 1]?.length === width)
-  // A line with a time may be whole, in a format whose start is not recognised.
-  const wraps = below.filter((line) => mayContinue(line) && !isLogLine(line)).length
-  const isWrapped = wraps >= MIN_WRAPS && wraps > below.filter(startsLogLine).length
-  return width >= MIN_WIDTH && isWrapped ? width : undefined
+/** What a line says about members: its kind, its time, its names and so on. */
+function factsIn(text: string): string[] {
+  if (!mayHaveMessage(text)) return []
+  const isRow = QUOTED_CELL.test(text)
+  const values = parseEntry(isRow ? text.replace(CELL_QUOTES, '$1') : text).flatMap((statement) =>
+    Object.values(statement),
+  )
+  const facts = values
+    .flatMap((value) => (value ? JSON.stringify(value) : []))
+    .filter((fact) => !MISJOINED.test(fact))
+  // The writer may be in the last cell of a row.
+  if (isRow) facts.push(...(text.match(/","/g) ?? []))
+  const isOpen = hasOpenQuote(text) || text.lastIndexOf('(') > text.lastIndexOf(')') || text.endsWith('",')
+  if (!isOpen) facts.push('closed')
+  return facts
+}
+
+/** How much more the pieces say once they are joined. */
+function gainOf({ pieces, text }: Run, startsWithHeading: boolean): number {
+  const [first, ...rest] = pieces as [string, string, ...string[]]
+  const [apart, joined] = [pieces.flatMap(factsIn), factsIn(text)]
+  const gain = joined.length - apart.length
+  // The end of a line can also show that it is no event, as `use of closed network connection` does.
+  if (gain <= 0 && mayHaveMessage(first) && joined[0] !== apart[0] && !rest.some(mayHaveMessage)) return 1
+  // A name or a number at the end of a line would get longer with any text, even with a remark.
+  const isLonger =
+    joined.some((fact) => !apart.includes(fact)) &&
+    (hasTime(rest[0]) || !isLogLine(rest[0])) &&
+    mayBeRestOfLine(rest[0], startsWithHeading)
+  const hasLastWord = LAST_WORD.test(text) && !LAST_WORD.test(first) && !rest[0].includes(' ')
+  return gain + Number(isLonger) / 2 + Number(hasLastWord)
+}
+
+/** Whether the breaks alone show wrapping. The rest of a line about something else could be taken for a heading. */
+function looksWrapped({ runs, width }: Trial): boolean {
+  const rests = runs.flatMap(({ pieces }) =>
+    pieces.slice(1).filter((piece, index) => {
+      const before = pieces[index] as string
+      const isAtEdge = width <= MAIL_WIDTH || index > 0 || before.length >= width - 1 || before.endsWith(' ')
+      return isAtEdge && LOWER_CASE.test(piece) && !isOutput(piece) && !isLogLine(piece)
+    }),
+  )
+  return rests.length > 1
+}
+
+function trialOn(lines: readonly string[], keepsWords: boolean): Trial {
+  const startsWithHeading = !isFromLog(lines.find((line) => line !== '') ?? '')
+  const width = widthOf(lines, keepsWords)
+  const runs = runsIn(lines, width, keepsWords)
+  const broken = runs.flatMap(({ pieces }) => pieces.slice(0, -1))
+  return { width, runs, broken, gain: runs.reduce((sum, run) => sum + gainOf(run, startsWithHeading), 0) }
+}
+
+function wrappedRunsIn(lines: readonly string[]): Run[] {
+  if (areAllWhole(lines)) return []
+  const [atColumn, atSpaces] = [trialOn(lines, false), trialOn(lines, true)]
+  const cut = atColumn.broken.filter((line) => line.length === atColumn.width).length
+  const short = atSpaces.broken.filter(
+    (line) => line.length < atColumn.width - 2 && !line.endsWith(' '),
+  ).length
+  const lead = atSpaces.gain - atColumn.gain
+  const trials =
+    lead > 0 || short > (lead === 0 ? cut * RAGGED_SHARE : cut) ? [atSpaces, atColumn] : [atColumn, atSpaces]
+  const taken = trials.find((trial) => trial.gain > 0 || looksWrapped(trial))
+  return taken?.runs ?? []
 }
 
 /** Passes on whole lines. Blank padding before the next log line keeps its number. */
-export function createLineJoiner(width: number, onLine: OnLine): { push(text: string): void; end(): void } {
-  let held: string | undefined
-  let isOpen = false
+export function createLineJoiner(
+  maxLength: number,
+  onLine: OnLine,
+): { push(text: string): void; end(): void } {
+  let lines: string[] = []
+  let length = 0
   let joined = 0
-  function end(): void {
-    if (held !== undefined) onLine(held, false)
-    held = undefined
+
+  function passOn(keptLines: number): void {
+    const runs = new Map(wrappedRunsIn(lines).map((run) => [run.from, run]))
+    let index = 0
+    while (index < lines.length) {
+      const run = runs.get(index)
+      const [text, count] = [run?.text ?? (lines[index] as string), run?.pieces.length ?? 1]
+      const mayGoOn = text.length <= (run ? maxLength : MAX_WIDTH)
+      if (mayGoOn && index + count > lines.length - keptLines) break
+      if (joined > 0 && (hasTime(text) || startsLogLine(text))) for (; joined > 0; joined--) onLine('', true)
+      onLine(text, false)
+      joined += count - 1
+      index += count
+    }
+    lines = lines.slice(index)
+    length = 0
   }
+
   return {
     push(text) {
-      if (isOpen && mayContinue(text)) {
-        held += text
-        joined++
-      } else {
-        end()
-        if (startsLogLine(text)) for (; joined > 0; joined--) onLine('', true)
-        held = text
-      }
-      isOpen = text.length === width
+      lines.push(text)
+      length += text.length + 1
+      if (length > BLOCK_LENGTH) passOn(OVERLAP_LINES)
     },
-    end,
+    end: () => passOn(0),
   }
 }

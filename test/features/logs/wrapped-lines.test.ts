@@ -1,0 +1,158 @@
+/** A wrapped log reads like the original, or is refused with a line. A log that is not wrapped stays as it is. */
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { readLogs } from '../../../src/features/logs/read.ts'
+import { createLineJoiner } from '../../../src/features/logs/text/wrapped-lines.ts'
+import { slowTest } from '../../support/cases.ts'
+import { textFile } from '../../support/text-file.ts'
+import { sample, sampleNames } from './support.ts'
+
+const input = (path) => readFileSync(new URL(path, import.meta.url), 'utf8')
+
+const atColumn = (line, width) => line.match(new RegExp(`.{1,${width}}`, 'g')) ?? ['']
+const WRAPPERS = {
+  terminal: atColumn,
+  'trimming terminal': (line, width) => atColumn(line, width).map((piece) => piece.trimEnd()),
+  'fold -s': (line, width) =>
+    line.match(new RegExp(`.{1,${width}}$|.{0,${width - 1}} |.{${width}}`, 'g')) ?? [''],
+  mail: (line, width) =>
+    line.match(new RegExp(`(?:^|(?=\\S))(?:.{0,${width - 1}}\\S(?= |$)| *\\S+)`, 'g')) ?? [''],
+}
+const wrap = (text, wrapper, width) =>
+  text
+    .split(/\r?\n/)
+    .flatMap((line) => WRAPPERS[wrapper](line, width))
+    .join('\n')
+
+/** The events without their lines, from which members, outages and findings follow. Or else the refusal. */
+async function eventsIn(text) {
+  const read = await readLogs([textFile('a.log', text)])
+  return read.ok ? read.value.events.map(({ line, section, ...event }) => event) : read.error
+}
+
+async function expectSameAtEveryWidth(text, step = 1) {
+  const clean = await eventsIn(text)
+  expect(clean.length).toBeGreaterThan(0)
+  for (const wrapper of Object.keys(WRAPPERS))
+    for (let width = 40; width <= 200; width += step) {
+      const events = await eventsIn(wrap(text, wrapper, width))
+      // A line that ends in Cassandra's `>` cannot be told from one that a pager has cut off.
+      if (events.code !== 'cut-line') expect(events, `${wrapper}, ${width} columns`).toEqual(clean)
+    }
+}
+
+const HARD_CASES = [
+  'cli/misleading-inputs/kibana-blames-file.log',
+  'cli/misleading-inputs/sbr-wrong-writer.log',
+  'cli/other-lines/false-pause.log',
+  'cli/public-reports/reconnect.log',
+  'cli/recorded-facts/cassandra-writer-restarts.log',
+  'outages/own-leave.log',
+  'readers/grafana-download.txt',
+  'readers/grafana.log',
+  'readers/logcli-escaped-label.txt',
+]
+
+describe('at any width', () => {
+  test.each(sampleNames)('%s gives the same events', (name) => expectSameAtEveryWidth(sample(name), 7))
+
+  slowTest('every sample gives the same events', async () => {
+    for (const text of [...sampleNames.map(sample), ...HARD_CASES.map(input)])
+      await expectSameAtEveryWidth(text)
+  })
+
+  test.each(HARD_CASES)('%s gives the same events', (path) => expectSameAtEveryWidth(input(path), 4))
+
+  test.each([
+    'outages/grafana-download.json',
+    'readers/grafana-one-docker-host.json',
+    'readers/query-range-pod-in-metadata.json',
+  ])('%s is refused if a string is broken', async (path) => {
+    for (const text of [input(path), JSON.stringify(JSON.parse(input(path)))]) {
+      const clean = await eventsIn(text)
+      for (let width = 40; width <= 200; width++) {
+        const events = await eventsIn(wrap(text, 'terminal', width))
+        if (events.code !== 'wrapped-name') expect(events, `${width} columns`).toEqual(clean)
+      }
+    }
+  })
+})
+
+test('the refusal of wrapped JSON names the first broken line', async () => {
+  const text = wrap(input('readers/grafana-one-docker-host.json'), 'terminal', 60)
+  expect(await eventsIn(text)).toEqual({ code: 'wrapped-name', file: 'a.log', line: 3 })
+})
+
+test.each([
+  ['serf-healthy-5', 'mail', 69],
+  ['serf-healthy-7', 'terminal', 76],
+  ['serf-one-way-5', 'terminal', 122],
+  ['serf-one-way-5', 'mail', 119],
+  ['serf-rolling-restart-5', 'terminal', 107],
+  ['redis-leave-5', 'fold -s', 150],
+  ['redis-rolling-restart-5', 'mail', 167],
+])('the end of a line in %s is no heading (%s, %i columns)', async (name, wrapper, width) => {
+  const text = input(`incidents/recorded/${name}.log`)
+  expect(await eventsIn(wrap(text, wrapper, width))).toEqual(await eventsIn(text))
+})
+
+const at = (second, message) =>
+  `${new Date(Date.UTC(2027, 0, 5, 10, 0, second)).toISOString()} [INFO] ${message}`
+
+test.each(Object.keys(WRAPPERS))(
+  'a long log whose first lines are all short may be wrapped by %s',
+  async (wrapper) => {
+    const short = Array.from({ length: 2000 }, (_, second) => at(second, 'agent: Synced'))
+    const long = Array.from({ length: 2000 }, (_, index) =>
+      at(
+        2000 + index,
+        `agent.server.serf.lan: serf: EventMemberFailed: cedar-${index % 30} 10.0.0.${index % 30}`,
+      ),
+    )
+    const text = [...short, ...long].join('\n')
+    for (const width of [50, 83, 88]) {
+      const wrapped = wrap(text, wrapper, width)
+      expect(await eventsIn(wrapped)).toEqual(await eventsIn(text))
+      const { value } = await readLogs([textFile('a.log', wrapped)])
+      expect(value.events.at(-1).line.number).toBe(
+        wrapped.split('\n').findLastIndex((line) => /^2027/.test(line)) + 1,
+      )
+    }
+  },
+)
+
+test('mail may be quoted after it was wrapped', async () => {
+  const text = sample('consul-syslog-two-pools')
+  expect(await eventsIn(wrap(text, 'mail', 72).replace(/^/gm, '> '))).toEqual(await eventsIn(text))
+})
+
+describe.each([
+  ['a name', at(9, 'agent.server.serf.lan: serf: EventMemberReap: cedar')],
+  ['an address', at(9, 'serf: EventMemberFailed: cedar 10.0.0.3')],
+  [
+    'an id',
+    `57:M 05 Jan 2027 10:00:09.000 * FAIL message received from ${'0a'.repeat(20)} about ${'1b'.repeat(20)}`,
+  ],
+])('the longest line, which ends in %s,', (_, longest) => {
+  test.each([
+    'Killed',
+    'birch',
+    'web-2',
+    'birch:',
+    'and on the other node',
+    '^C',
+    '...',
+    'java.lang.NullPointerException: null',
+    'panic: runtime error: index out of range',
+    'exit status 1',
+    'bash-5.1# cat consul.log',
+    '10.0.0.2',
+  ])('is not continued by %j', (below) => {
+    const lines = ['alder:', at(1, 'agent: Synced'), longest, below, at(10, 'agent: Synced')]
+    const passed = []
+    const joiner = createLineJoiner(1000, (text) => passed.push(text))
+    for (const line of lines) joiner.push(line)
+    joiner.end()
+    expect(passed).toEqual(lines)
+  })
+})
