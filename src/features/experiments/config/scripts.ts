@@ -47,7 +47,7 @@ const NO_COMMAND = new RegExp(
 /** Whether the marked line belongs to a file that is pasted beside a script. */
 export const isLineOfOtherFile = (line: string): boolean => isMarked(line) && NO_COMMAND.test(line)
 
-const isMarked = (text: string): boolean => text.includes(MARK)
+export const isMarked = (text: string): boolean => text.includes(MARK)
 const withoutCommentLines = (text: string): string => text.replace(/^[ \t]*#.*\n/gm, '')
 
 /** Returns a script for each part of `text` that holds the mark. A plain file is a script of one command. */

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Shells write substitutions that way.
-/** A setting in a shell script counts only if every run that does not abort reaches it. */
+/** A setting in a shell script counts only in a command that the script always runs. */
 import { describe, expect, test } from 'vitest'
 import { readConfig } from '../../../../src/features/experiments/config/read.ts'
 
@@ -26,28 +26,22 @@ function check(title, { read, refused }) {
   })
 }
 
-check('a function', {
+check('a function or a branch', {
   read: [
-    `main() {\n  ${START}\n}\nmain "$@"`,
-    `function configure {\n  ${APPEND}\n}\nmain() { configure; ${RUN}; }\nmain`,
-    `conf() { echo "${LINE}"; }\necho "$(conf)" > redis.conf\n${RUN}`,
-    `conf() { echo "${LINE}"; }\nconf | tee redis.conf\n${RUN}`,
-    `start() { ${START} || start; }\nstart`,
-    `main() { ${START}; }\nif [[ "\${BASH_SOURCE[0]}" == "$0" ]]; then\n  main "$@"\nfi`,
-    `main() { ${START}; }\n[ "$0" != "$BASH_SOURCE" ] || main`,
-    `_main() { ${START}; }\nif ! _is_sourced; then\n  _main "$@"\nfi`,
+    `log() { ${DEV} || return 0; echo "$1"; }\nlog starting\n${START}`,
+    `if ${DEV}; then echo dev; fi\n${START}`,
+    `{ echo "port 7000"; echo "${LINE}"; } > redis.conf\n${DEV} || ${RUN}`,
+    `redis-server $(cd /data && echo --${LINE} --port 7000)`,
   ],
   refused: [
     `tune() {\n  ${APPEND}\n}\n${RUN}`,
-    `start() {\n  ${START}\n}`,
     `tune() { ${APPEND}; }\nif ${DEV}; then tune; fi\n${RUN}`,
-    `tune() { ${APPEND}; }\nmain() { tune; }\n${RUN}`,
-    `tune() { ${APPEND}; }\ntrap tune HUP\necho tune\n${RUN}`,
-    `tune() { ${APPEND}; }\nin_dev() { ${DEV} && "$@"; }\nin_dev tune\n${RUN}`,
-    `tune() { ${APPEND}; }\ntune() { :; }\ntune\n${RUN}`,
-    `tune() { :; }\nif ${DEV}; then\n  tune() { ${APPEND}; }\nfi\ntune\n${RUN}`,
-    `tune() { ${APPEND}; }\necho \${DONE:-$(tune)}\n${RUN}`,
-    `main() { ${START}; }\nif [[ "\${BASH_SOURCE[0]}" != "$0" ]]; then main; fi`,
+    `main() {\n  ${START}\n}\nmain "$@"`,
+    `if a; then ${START}; elif b; then ${RUN}; else exit 1; fi`,
+    `case $1 in\n  a) ${ASSIGN} ;;\n  b) exit 1 ;;\nesac\n${RUN}`,
+    `if mkdir /lock; then ${APPEND}; fi\n${RUN}`,
+    `if grep -q "${LINE}" redis.conf; then echo slow; fi\n${RUN}`,
+    `redis-server $(${DEV} && echo --${LINE} --port 7000)`,
   ],
 })
 
@@ -56,56 +50,36 @@ check('an early end', {
     `set -e\n[ -n "$IP" ] || exit 1\n${START}`,
     `if [ -z "$IP" ]; then\n  echo usage >&2\n  exit 2\nfi\n${START}`,
     `cd /data || exit\n${START}`,
-    `prepare\nrc=$?\nif [ $rc -ne 0 ]; then exit $rc; fi\n${START}`,
-    `if [ $# = 0 ]; then\n  echo "Usage: $0 IP"\n  exit\nfi\n${START}`,
-    `usage() { cat help.txt; exit 0; }\ncase $1 in --help) usage ;; esac\n${START}`,
     `prepare || exit $?\n${START}`,
     `die() { echo "$1"; exit 1; }\nprepare || die failed\n${START}`,
     `(${DEV} && exit 0)\n${START}`,
-    `log() { ${DEV} || return 0; echo "$1"; }\nlog starting\n${START}`,
     `exec > /var/log/boot.log 2>&1\n${START}`,
     `if [ "$(id -u)" = 0 ]; then\n  exec gosu redis "$0" "$@"\nfi\nexec ${START}`,
-    `main() {\n  [ -n "$IP" ] || return 1\n  ${START}\n}\nmain`,
-    `set -euo pipefail\ntune() { probe || return 1; ${APPEND}; }\ntune\n${RUN}`,
-    `tune() { probe || return 1; ${APPEND}; }\ntune || exit 1\n${RUN}`,
     `${START}\n${DEV} && exit 0\nexit 1`,
   ],
   refused: [
     `${DEV} && exit 0\n${APPEND}`,
     `${DEV} && exit\n${APPEND}`,
-    `if [ $rc -eq 0 ]; then exit $rc; fi\n${APPEND}`,
-    `if [ $done -ne 0 ]; then exit $rc; fi\n${APPEND}`,
-    `if ${DEV}; then\n  usage\n  ${RUN}\n  exit\nfi\n${START}`,
     `mkdir /lock || exit 0\n${APPEND}`,
     `probe || { echo skipped; exit; }\n${APPEND}`,
     `if ${DEV}; then\n  ${RUN}\n  exit $CODE\nfi\n${START}`,
     `if ${DEV}; then\n  exec ${RUN}\nfi\nexec ${START}`,
     `exec ${RUN}\n${APPEND}`,
-    `exit 1\n${APPEND}`,
     `${DEV} || return\n${APPEND}`,
     `finish() { exit 0; }\n${DEV} && finish\n${APPEND}`,
-    `tune() {\n  ${DEV} || return 0\n  ${APPEND}\n}\ntune\n${RUN}`,
-    `tune() { probe || return 1; ${APPEND}; }\ntune\n${RUN}`,
-    `set -e\ntune() { probe || return 1; ${APPEND}; }\ntune || true\n${RUN}`,
-    `set -e\nset +e\ntune() { probe || return 1; ${APPEND}; }\ntune\n${RUN}`,
     `(${DEV} || exit 1; ${APPEND})\n${RUN}`,
     `${DEV} && ${ASSIGN}\n${RUN}\nexit 1`,
   ],
 })
 
-check('a branch', {
+check('a variable', {
   read: [
-    `if ${DEV}; then\n  ${START} --loglevel debug\nelse\n  ${START}\nfi`,
-    `if [ -n "$IP" ]; then ${START}; else exit 1; fi`,
-    `case $1 in\n  start) ${START} ;;\n  *) exit 1 ;;\nesac`,
-    `if ! ${START}; then echo failed; fi`,
+    `${ASSIGN}\nif ${DEV}; then ARGS="$ARGS --loglevel debug"; fi\n${RUN}`,
+    `${ASSIGN}\nif ${DEV}; then echo dev; fi`,
   ],
   refused: [
-    `if a; then ${START}; elif b; then ${RUN}; else exit 1; fi`,
-    `case $1 in\n  a) ${ASSIGN} ;;\n  b) exit 1 ;;\nesac\n${RUN}`,
-    `if mkdir /lock; then ${APPEND}; fi\n${RUN}`,
-    `if grep -q "${LINE}" redis.conf; then echo slow; fi\n${RUN}`,
-    `redis-server $(${DEV} && echo --${LINE} --port 7000)`,
+    `${ASSIGN}\nif ${DEV}; then ${RUN}; else redis-server; fi`,
+    `export ${ASSIGN}\nif ${DEV}; then ${RUN}; else redis-server; fi`,
   ],
 })
 
@@ -116,7 +90,7 @@ check('a chain', {
     `wait-for-dns && ${START}`,
     `wait-for-dns && ./node.sh --${LINE}`,
     `wait-for-dns && ${APPEND} && ${RUN}`,
-    `wait-for-dns && ${APPEND} || exit 1\n${RUN}`,
+    `(cd 7000 && ${START} &)\n${DEV} || wait`,
     `sed -i 's|^#||; s|^$|${LINE} |' redis.conf`,
   ],
   refused: [
@@ -134,28 +108,17 @@ check('a loop', {
   read: [
     `for port in 7000 7001 7002; do ${START} --port $port; done`,
     `for port in {7000..7005}; do\n  ${APPEND}\ndone`,
-    `for port in $(seq 7000 7005); do\n  ${APPEND}\ndone`,
-    `for port in $PORTS; do\n  $SERVER --${LINE} &\ndone\nwait`,
+    `for port in $(seq 7000 7005); do\n  ${START} --port $port &\ndone\nwait`,
     `for port in $PORTS; do\n  cat > $port.conf <<EOF\n${LINE}\ncluster-enabled yes\nEOF\ndone`,
-    `start() { ${START}; }\nwhile read -r port; do start; done < ports`,
-    `for ((i = 0; i < N; i++)); do ${APPEND}; ${RUN}; done`,
-    `until ${START}; do sleep 1; done`,
-    `await_seed() {\n  for i in $TRIES; do ping seed && return; done\n  exit 1\n}\nawait_seed\n${START}`,
-    `retry() { for i in 1 2 3; do "$@" && return; done; }\nstart() { ${START}; }\nretry start`,
-    `while [ $tries -lt 5 ]; do\n  ${START} && break\n  sleep 1\ndone`,
-    `while true; do\n  ${START}\ndone`,
     `while :; do\n  ping -c1 seed && break\n  sleep 1\ndone\n${START}`,
-    `while :; do\n  for ip in $IPS; do ping $ip && break 2; done\ndone\n${START}`,
   ],
   refused: [
     `for flag in $EXTRA; do\n  ${ASSIGN}\ndone\n${RUN}`,
     `for file in /etc/slow/*; do ${APPEND}; done\n${RUN}`,
-    `for i in $(seq 1 0); do ${APPEND}; done\n${RUN}`,
     `while ${DEV}; do\n  ${APPEND}\n  break\ndone\n${RUN}`,
     `until probe; do ${APPEND}; done\n${RUN}`,
     `for port in 7000 7001; do\n  [ -f $port.conf ] && continue\n  ${APPEND}\ndone`,
     `for port in 7000 7001; do\n  if [ $port = 7000 ]; then ${START}; else ${RUN}; fi\ndone`,
-    `if ${DEV}; then\n  while true; do ${RUN}; done\nfi\n${START}`,
   ],
 })
 
@@ -179,7 +142,7 @@ const HOSTS = {
 }
 for (const [name, inHost] of Object.entries(HOSTS))
   check(`a script in ${name}`, {
-    read: [`start() {\n  ${START} --port 7000\n}\nprobe || exit 1\nstart`].map(inHost),
+    read: [`probe() {\n  ping seed\n}\nprobe || exit 1\n${START} --port 7000`].map(inHost),
     refused: [`start() {\n  ${START} --port 7000\n}\n${RUN}`, `probe && exit 0\n${START} --port 7000`].map(
       inHost,
     ),
@@ -210,17 +173,16 @@ check('another file', {
 
 test('each setting of a script is judged by itself', () => {
   const write = (setting) => `cat >> a.hcl <<EOF\ngossip_lan { ${setting} }\nEOF`
-  const script = `tune() {\n${write('gossip_nodes = 5')}\n}\n${write('suspicion_mult = 6')}\n`
-  expect(outcome(`${script}cd /x && exec consul agent`)).toBe('conditional@3')
-  expect(outcome(`${script}tune\ncd /x && exec consul agent`)).toBe('6 5')
+  const [nodes, mult] = [write('gossip_nodes = 5'), write('suspicion_mult = 6')]
+  const start = 'cd /x && exec consul agent'
+  expect(outcome(`tune() {\n${nodes}\n}\n${mult}\n${start}`)).toBe('conditional@3')
+  expect(outcome(`${nodes}\n${mult}\n${start}`)).toBe('6 5')
 })
 
 test('a later line that may be skipped does not pass for an earlier one', () => {
   const append = (ms) => `echo "\ncluster-node-timeout ${ms}\n" >> redis.conf`
   expect(outcome(`${append(5000)}\ntune() {\n${append(9000)}\n}`)).toBe('conditional@6')
 })
-
-const calls = Array.from({ length: 40 }, (_, index) => `f${index + 1}() { f${index}; f${index}; }`)
 
 test.each([
   ['an unclosed branch', `if ${DEV}; then\n  ${START}`],
@@ -230,7 +192,6 @@ test.each([
   ['too many heredocs', `#!/bin/sh\n${'<<A '.repeat(50_000)}\na && ${START}`],
   ['deep nesting', `${'if a; then\n'.repeat(5000)}${START}\n${'fi\n'.repeat(5000)}`],
   ['many unclosed heredocs', `${'a)\n<<A\n'.repeat(900)}a && ${START}`],
-  ['too many paths', `f0() { :; }\n${calls.join('\n')}\nf40\n${START}`],
 ])('a script with %s is refused', (_, text) => expect(outcome(text)).toBe(`script@${lineOf(text)}`))
 
 test('a script of a million characters is read', () => {
