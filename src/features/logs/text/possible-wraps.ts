@@ -75,8 +75,12 @@ function isUnfinished(text: string): boolean {
 /** A fast test that most logs pass. It looks closely at only one line of each format. */
 export function areAllWhole(lines: readonly string[]): boolean {
   const formats: string[] = []
+  const starts = new Set<string>()
   return lines.every((line) => {
-    if (line === '' || line[0] === '\t' || formats.some((other) => beginAlike(line, other))) return true
+    const start = line.slice(0, START_LENGTH)
+    if (starts.has(start) || line === '' || line[0] === '\t') return true
+    starts.add(start)
+    if (formats.some((other) => beginAlike(line, other))) return true
     if (!startsLogLine(line) || !isLogLine(line) || hasOpenQuote(line)) return isOutput(line)
     if (formats.length < MAX_FORMATS) formats.push(line)
     return true

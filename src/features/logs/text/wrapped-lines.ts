@@ -114,11 +114,12 @@ export function createLineJoiner(
   let joined = 0
 
   function passOn(keptLines: number): void {
-    const runs = new Map(wrappedRunsIn(lines).map((run) => [run.from, run]))
+    const runs = wrappedRunsIn(lines).reverse()
     let index = 0
     while (index < lines.length) {
-      const run = runs.get(index)
-      const [text, count] = [run?.text ?? (lines[index] as string), run?.pieces.length ?? 1]
+      const run = runs.at(-1)?.from === index ? runs.pop() : undefined
+      const text = run?.text ?? (lines[index] as string)
+      const count = run?.pieces.length ?? 1
       const mayGoOn = text.length <= (run ? maxLength : MAX_WIDTH)
       if (mayGoOn && index + count > lines.length - keptLines) break
       if (joined > 0 && (hasTime(text) || startsLogLine(text))) for (; joined > 0; joined--) onLine('', true)
