@@ -21,7 +21,6 @@ const SHELL_SIGNS = [
   /^#!.*sh\b/,
   /(?:^|;)[ \t]{0,200}(?:then|fi|do|done|esac|exit(?: \d+)?)[ \t]*(?:;|$)/m,
   /(?:&&|\|\|) *(?:exec |(?:exit|return)(?: 0)?$)/m,
-  /^[ \t]*(?:[\w-]+ ?\(\)|function [\w-]+(?: ?\(\))?)\s*\{/m,
 ]
 /** The parser takes seconds on a script beyond these limits. */
 const MAX_HEREDOCS = 1000
@@ -123,7 +122,9 @@ function scriptsInShell(text: string): Script[] {
 function scriptsInLine(line: string): Script[] {
   const script = scriptOf(line)
   if (script.statements) return [script]
-  if (/&&|\|\||\b(?:then|do|case)\b/.test(line.replace(STRING, ''))) return [script]
+  // HCL, HOCON and programs may end a line with a comment.
+  const code = line.replace(STRING, '').replace(/\s\/\/.*/, '')
+  if (/&&|\|\||(?<![.\w])(?:then|do|case)\b/.test(code)) return [script]
   const strings = Array.from(line.matchAll(STRING), ([, string = '']) => string)
   return strings.some(isMarked) ? strings.flatMap(scriptsIn) : [scriptOf(MARK)]
 }

@@ -18,12 +18,16 @@ const STEPS = new Set(
 const TEST = /^(?:(?:\[|test|[ef]?grep|which|command -v|(?:is|has)_\w+)(?: |$)|\$\{?\w+\}?$)/
 /** The script's own path, which an entrypoint passes to `exec` to start again as another user. */
 const SELF = /^\$\{?(?:0|BASH_SOURCE(?:\[0\])?)\}?$/
-const ASSIGNED = /^(?:(?:export|readonly) )?(\w+)\+?=/
-const JUMPS = ['exit', 'exec', 'return', 'break', 'continue']
+const ASSIGNED = /^(?:(?:export|readonly) )?(\w+)(\+)?=/
+const MARKED_FLAG = new RegExp(`^-.*${MARK}`)
 const MAX_NESTED_SCRIPTS = 8
 
-const expansionOf = (variable: string): RegExp =>
-  new RegExp(String.raw`\$\{?${variable.replace(/\W/g, '')}\b`)
+const variablesIn = (text: string): string[] => text.match(/(?<=\$\{?)\w+/g) ?? []
+
+interface Context extends Script {
+  /** The commands that may skip what follows them. */
+  readonly jumps: readonly string[]
+}
 
 class Unreadable extends Error {}
 
@@ -50,23 +54,41 @@ function alwaysSets(script: Script, depth: number): boolean {
   const { source, statements } = script
   if (source === MARK) return true
   if (statements === null) return false
-  const textOf = ({ pos, end }: SyntaxNode): string => source.slice(pos, end)
-  const foreign = statements.find((statement) => isLineOfOtherFile(textOf(statement)))
-  const commands = sequence(foreign ? [foreign] : statements, script)
+  const foreign = statements.find(({ pos, end }) => isLineOfOtherFile(source.slice(pos, end)))
+  const nodes = statements.flatMap(descendantsOf)
+  // Calling a function that may end the script is as good as an `exit`.
+  const exits = ['exit', 'exec']
+  for (const node of nodes)
+    if (node.type === 'Function' && mayJump(node.body, exits)) exits.push(node.name.value)
+  const jumps = [...exits, 'return', 'break', 'continue']
+  const commands = sequence(foreign ? [foreign] : statements, { ...script, jumps })
+  const all = nodes.filter((node) => node.type === 'Command')
+  return commands.some((command) => {
+    if (!hasSetting(command, depth)) return false
+    const users = usersOf(command, all, source)
+    return users !== null && (users.length === 0 || users.some((user) => commands.includes(user)))
+  })
+}
 
-  /** A flag in a variable takes effect where the variable is used, which may also be another script. */
-  function takesEffect(command: Command): boolean {
-    const variable = ASSIGNED.exec(textOf(command))?.[1]
-    if (!variable || !isStep(command)) return true
-    const use = expansionOf(variable)
-    const later = commands.slice(commands.indexOf(command) + 1).filter(({ name }) => name)
-    return !use.test(source.slice(command.end)) || later.some((one) => use.test(textOf(one)))
+/** If `command` assigns a variable, returns the programs that get its value. Null means that it is overwritten. */
+function usersOf(command: Command, all: readonly Command[], source: string): Command[] | null {
+  const [, first] = (isStep(command) && ASSIGNED.exec(source.slice(command.pos, command.end))) || []
+  if (!first) return []
+  const variables = new Set([first])
+  const users: Command[] = []
+  for (const later of all.filter(({ pos }) => pos >= command.end)) {
+    const text = source.slice(later.pos, later.end)
+    const [, assigned, appends] = (isStep(later) && ASSIGNED.exec(text)) || []
+    if (variablesIn(text).some((variable) => variables.has(variable))) {
+      if (assigned) variables.add(assigned)
+      else if (later.name && !isStep(later) && !hasTest(later)) users.push(later)
+    } else if (assigned === first && !appends && !isMarked(text)) return null
   }
-  return commands.some((command) => hasSetting(command, depth) && takesEffect(command))
+  return users
 }
 
 /** Returns the commands that run whenever `node` does. */
-function alwaysRun(node: SyntaxNode, script: Script): Command[] {
+function alwaysRun(node: SyntaxNode, script: Context): Command[] {
   switch (node.type) {
     case 'Command':
       return [node]
@@ -77,6 +99,7 @@ function alwaysRun(node: SyntaxNode, script: Script): Command[] {
     case 'Redirected':
       return alwaysRun(node.command, script)
     case 'BraceGroup':
+    case 'ArithmeticFor':
       return alwaysRun(node.body, script)
     case 'Subshell':
       // Even an `exit 1` ends only the subshell.
@@ -91,8 +114,8 @@ function alwaysRun(node: SyntaxNode, script: Script): Command[] {
 }
 
 /** The same for a list, up to the first item that may leave it. */
-function sequence(nodes: readonly SyntaxNode[], script: Script): Command[] {
-  const last = nodes.findIndex((node) => mayJump(node, JUMPS))
+function sequence(nodes: readonly SyntaxNode[], script: Context): Command[] {
+  const last = nodes.findIndex((node) => mayJump(node, script.jumps))
   return nodes.slice(0, last < 0 ? undefined : last + 1).flatMap((node) => alwaysRun(node, script))
 }
 
@@ -101,7 +124,7 @@ function certainIn({ commands, operators, end }: AndOr, { statements, isBuildSte
   const lastOr = operators.lastIndexOf('||')
   const final = commands.at(-1) as SyntaxNode
   // If such a chain breaks off, no image is built or no server is started.
-  const isDecisive = end === statements?.at(-1)?.command.end && (isBuildStep || !isStep(final))
+  const isDecisive = end === statements?.at(-1)?.command.end && (isBuildStep || mayStartServer(final))
   let hasSucceeded = true
   return commands.filter((node, index) => {
     // Before `||`, the script itself expects that a step may fail.
@@ -113,10 +136,18 @@ function certainIn({ commands, operators, end }: AndOr, { statements, isBuildSte
   })
 }
 
-/** A loop with a written-out list always runs. One that uses its variable, such as a port, runs once for each node. */
+/** A server gets the setting as a flag, or from a file that was written before. */
+function mayStartServer(node: SyntaxNode): boolean {
+  const words = descendantsOf(node).map(stringIn).filter(isMarked)
+  return !isStep(node) && words.every((word) => MARKED_FLAG.test(word) || word.includes('='))
+}
+
+/** A loop over a written-out list or a `seq` always runs. One that uses its variable, such as a port, runs once for each node. */
 function isOverNodes({ name, wordlist = [], body }: For, { source }: Script): boolean {
-  const use = expansionOf(name.value)
-  return wordlist.some(({ text }) => !/[$`*?]/.test(text)) || use.test(source.slice(body.pos, body.end))
+  return (
+    wordlist.some(({ text }) => !/[$`*?]/.test(text) || /^(?:\$\(|`)seq /.test(text)) ||
+    variablesIn(source.slice(body.pos, body.end)).includes(name.value)
+  )
 }
 
 /** Whether one of `jumps` may skip what follows `node`. An `exit` with an error starts no cluster, so it decides nothing. */
@@ -136,12 +167,11 @@ function mayJump(node: SyntaxNode, jumps: readonly string[]): boolean {
           mayJump(one, jumps) &&
           !(node.operators[index - 1] === '||' && /^exit(?: \$\?)?$/.test(wordsOf(one).join(' '))),
       )
-    case 'Function':
-      return inParts(['exit', 'exec'])
     case 'For':
     case 'ArithmeticFor':
     case 'While':
       return inParts(jumps.filter((jump) => jump !== 'break' && jump !== 'continue'))
+    case 'Function':
     case 'Subshell':
       return false
     default:
@@ -178,11 +208,14 @@ function stringIn(node: SyntaxNode): string {
 function wordsOf(node: SyntaxNode): string[] {
   if (node.type !== 'Command' || !node.name) return []
   const words = [node.name, ...node.args].map((one) => (one.type === 'Word' ? one.value : one.text))
-  return words[0] === 'sudo' ? words.slice(1) : words
+  return words[0] === 'sudo'
+    ? words.slice(words.findIndex((word, index) => index > 0 && word[0] !== '-'))
+    : words
 }
 
 /** An assignment is a step too, unless its value comes from a command, which may fail. */
 function isStep(node: SyntaxNode): boolean {
+  if (node.type === 'Pipeline') return node.prefixes.length === 0 && node.commands.every(isStep)
   if (node.type !== 'Command') return false
   return node.name ? STEPS.has(wordsOf(node)[0] ?? '') : !descendantsOf(node).some(substitutionIn)
 }

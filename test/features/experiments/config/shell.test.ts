@@ -50,6 +50,7 @@ check('an early end', {
     `set -e\n[ -n "$IP" ] || exit 1\n${START}`,
     `if [ -z "$IP" ]; then\n  echo usage >&2\n  exit 2\nfi\n${START}`,
     `cd /data || exit\n${START}`,
+    `cleanup() { kill $PID; exit 0; }\ntrap cleanup TERM\n${START}`,
     `prepare || exit $?\n${START}`,
     `die() { echo "$1"; exit 1; }\nprepare || die failed\n${START}`,
     `(${DEV} && exit 0)\n${START}`,
@@ -75,10 +76,14 @@ check('an early end', {
 check('a variable', {
   read: [
     `${ASSIGN}\nif ${DEV}; then ARGS="$ARGS --loglevel debug"; fi\n${RUN}`,
-    `${ASSIGN}\nif ${DEV}; then echo dev; fi`,
+    `ARGS="$ARGS --${LINE}"\nif ${DEV}; then echo dev; fi\nARGS="$ARGS $EXTRA"`,
+    `BASE="--${LINE}"\nARGS="$BASE --port 7000"\nexec ${RUN}`,
   ],
   refused: [
     `${ASSIGN}\nif ${DEV}; then ${RUN}; else redis-server; fi`,
+    `${ASSIGN}\necho "$ARGS"\nif ${DEV}; then ${RUN}; else redis-server; fi`,
+    `${ASSIGN}\nif ${DEV}; then ARGS=""; fi\nexec ${RUN}`,
+    `SLOW="--${LINE}"\nARGS="$SLOW"\nif ${DEV}; then exec ${RUN}; fi\nexec redis-server`,
     `export ${ASSIGN}\nif ${DEV}; then ${RUN}; else redis-server; fi`,
   ],
 })
@@ -86,7 +91,7 @@ check('a variable', {
 check('a chain', {
   read: [
     `cd /data && exec ${START}`,
-    `sudo apt-get install -y redis && ${APPEND}\n${RUN}`,
+    `sudo -E apt-get install -y redis && ${APPEND}\n${RUN}`,
     `wait-for-dns && ${START}`,
     `wait-for-dns && ./node.sh --${LINE}`,
     `wait-for-dns && ${APPEND} && ${RUN}`,
@@ -97,6 +102,8 @@ check('a chain', {
     `in_staging && ${ASSIGN}\n${RUN}`,
     `set -e\nin_staging && ${APPEND}\n${RUN}`,
     `in_staging && ${APPEND}`,
+    `in_staging && echo "${LINE}" | sudo tee -a redis.conf`,
+    `mountpoint -q /slow && redis-cli config set ${LINE}`,
     `in_staging && exec ${START}\nexec ${RUN}`,
     `in_staging && ${START} || ${RUN}`,
     `IP=$(getent hosts staging) && ${ASSIGN}\n${RUN}`,
@@ -109,6 +116,8 @@ check('a loop', {
     `for port in 7000 7001 7002; do ${START} --port $port; done`,
     `for port in {7000..7005}; do\n  ${APPEND}\ndone`,
     `for port in $(seq 7000 7005); do\n  ${START} --port $port &\ndone\nwait`,
+    `for ((p = 7000; p < 7006; p++)); do ${START} --port $p & done`,
+    `for i in $(seq 1 6); do docker run -d redis ${START}; done`,
     `for port in $PORTS; do\n  cat > $port.conf <<EOF\n${LINE}\ncluster-enabled yes\nEOF\ndone`,
     `while :; do\n  ping -c1 seed && break\n  sleep 1\ndone\n${START}`,
   ],
@@ -158,6 +167,7 @@ check('another file', {
     `#!/bin/sh\nexec redis-server redis.conf\n\nport 7000\n${LINE}`,
     `cd /data && ${START}\necho a)`,
     `start.sh: |\n  if a; then\n    {{ .Values.prepare }}\n  fi\n  ${START}`,
+    `function start() {\n  return spawn('redis-server', ['--cluster-node-timeout', '9000'])\n}`,
     `def start():\n    return run(['redis-server', '--cluster-node-timeout', '9000'])`,
     `a {\n  b = 1\n}\n#!/bin/sh\nif a; then b; fi\n${START}`,
     `#!/bin/sh\nif a; then b; fi\nexec c\n\na {\n}\nenv {\n  REDIS_CLUSTER_NODE_TIMEOUT = 9000\n}`,
@@ -170,6 +180,11 @@ check('another file', {
     `if ${DEV}; then\n  cat > a.yaml <<EOF\ncommand: ${START}\nEOF\nfi`,
   ],
 })
+
+test.each([
+  ["gossip_lan {\n  suspicion_mult = 6 // don't do less\n}", '6'],
+  ['akka.cluster.failure-detector.threshold = 12 // in case of GC (long)', '12'],
+])('the comment in %j is no script', (text, value) => expect(outcome(text)).toBe(value))
 
 test('each setting of a script is judged by itself', () => {
   const write = (setting) => `cat >> a.hcl <<EOF\ngossip_lan { ${setting} }\nEOF`

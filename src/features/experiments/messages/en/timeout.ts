@@ -124,7 +124,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       conditional: (line: number, key: string): string =>
         `Line ${line}: ${key} is set only if a condition holds. Remove the condition if it holds, and the setting if it does not.`,
       skipped: (line: number, key: string): string =>
-        `Line ${line}: ${key} is under a condition, in a function or loop, or after an exit, return or exec, so the script may skip it. Give only the commands that run on your nodes.`,
+        `Line ${line}: the script may skip ${key}. It depends on a branch, a function, a loop, a chain with && or ||, or an earlier exit, return or exec. Give only the commands that run on your nodes, each on its own line.`,
       script: (line: number, key: string): string =>
         `Line ${line}: the script around ${key} has a syntax error or is too complex to follow. Give only the commands that run on your nodes.`,
       misspelt: (line: number, name: string, key: string): string =>

@@ -92,7 +92,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       conditional: (line, key) =>
         `第 ${line} 行：只有条件成立时才会设置 ${key}。如果条件成立，请去掉该条件；否则请删除此设置。`,
       skipped: (line, key) =>
-        `第 ${line} 行：无法判断脚本是否会设置 ${key}，因为它受条件控制、位于函数或循环中，或位于 exit、return 或 exec 之后。请只提供节点上实际执行的命令。`,
+        `第 ${line} 行：脚本可能会跳过 ${key}。它取决于分支、函数、循环、&& 或 || 命令链，或前面的 exit、return 或 exec。请只提供节点上实际执行的命令，每行一条。`,
       script: (line, key) =>
         `第 ${line} 行：${key} 所在的脚本有语法错误，或过于复杂而无法分析。请只提供节点上实际执行的命令。`,
       misspelt: (line, name, key) =>
