@@ -17,10 +17,9 @@ import { LOGGED_SYSTEMS, type LoggedSystem } from '../../../sim/trace/incident.t
 import { describeDoubt, describeRefusal } from '../describe.ts'
 import { COMMAND_LIMITS } from '../errors.ts'
 import { diagnose } from '../findings/findings.ts'
-import { buildIncident, type Corrections } from '../incident.ts'
+import { buildIncident, type Corrections, type Summary } from '../incident.ts'
 import { enLogFindings } from '../messages/en/log-findings.ts'
 import { type LogFile, type LogsResult, readLogs } from '../read.ts'
-import { clocksIn } from '../time/clock-doubts.ts'
 import { isAboutClocks, type TimeDoubt, timeDoubtOf } from '../time/doubts.ts'
 import { DATE_ORDERS, type DateOrder } from '../time/time.ts'
 import { parseZoneOffset, spellZoneOffset, ZONE_NAMES, type Zones } from '../time/zones.ts'
@@ -108,12 +107,17 @@ function parseYear(text: string): number {
 const quoted = (name: string): string => (/^[\w./:@-]+$/.test(name) ? name : `"${name}"`)
 
 /** The sentence that names the option for a doubt, if there is one. */
-function wayOut(doubt: TimeDoubt, { shortest }: HostNames, { offsetsMs }: Corrections): string[] {
+function wayOut(
+  doubt: TimeDoubt,
+  { shortest }: HostNames,
+  { offsetsMs }: Corrections,
+  { hosts }: Summary,
+): string[] {
   if (isAboutClocks(doubt)) {
-    const { host = '' } = clocksIn(doubt).find((clock) => !offsetsMs?.has(clock.host)) ?? {}
+    const { id = '' } = hosts.find((host) => !offsetsMs?.has(host.id)) ?? {}
     return [
       'Add --offset HOST=TIME for each host whose clock is wrong, with a negative time for a clock that is ahead.',
-      `If the ${offsetsMs?.size ? 'other ' : ''}clocks are right, add --offset ${quoted(shortest(host))}=0s.`,
+      `If the ${offsetsMs?.size ? 'other ' : ''}clocks are right, add --offset ${quoted(shortest(id))}=0s.`,
     ]
   }
   switch (doubt.kind) {
@@ -193,7 +197,9 @@ async function run(args: readonly string[], options: Options, context: Context):
   }
   const doubt = timeDoubtOf(logs, corrections, result)
   if (doubt) {
-    const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt, hosts, corrections)].join(' ')
+    const sentences = [describeDoubt(doubt, messages), ...wayOut(doubt, hosts, corrections, summary)].join(
+      ' ',
+    )
     throw new CliError(printable(`${sentences}\n     ${doubt.line.text.replaceAll('\n', ' ')}`))
   }
   context.stdout(`${options.json ? JSON.stringify(reportOf(result)) : printable(textOf(result))}\n`)

@@ -9,15 +9,14 @@ import type { TimeQuestion } from './imported-logs.ts'
 /** Two days cover every pair of time zones. */
 export const OFFSET = { unit: 'ms', minimum: -172_800_000, maximum: 172_800_000 } as const
 
-/** One answer covers all hosts, so a host that is left at 0 has a right clock. */
+/** Only the changed offsets are sent, so that the logs are checked again. A 0 would say that all is well. */
 export function ClockForm({ imported: { incident, summary, corrections, source }, answer }: TimeQuestion) {
   const { logs } = useMessages()
   const keptAs = `clock offsets ${source.key}`
   const kept = useMemo(() => typedWork<[string, number][]>(keptAs), [keptAs])
   const current = new Map(summary.hosts.map(({ id }) => [id, corrections.offsetsMs?.get(id) ?? 0]))
   const [typed, setTyped] = useState(() => new Map(kept.read()))
-  const offsetsMs = new Map([...current, ...typed])
-  const isChanged = [...typed].some(([id, ms]) => ms !== current.get(id))
+  const changed = new Map([...typed].filter(([id, ms]) => ms !== current.get(id)))
   const isValid = ![...typed.values()].some(Number.isNaN)
 
   function change(id: string, ms: number): void {
@@ -26,9 +25,9 @@ export function ClockForm({ imported: { incident, summary, corrections, source }
     setTyped(next)
   }
 
-  function finish(chosen: ReadonlyMap<string, number>): void {
+  function finish(offsetsMs: ReadonlyMap<string, number>): void {
     kept.write(undefined)
-    answer({ offsetsMs: chosen })
+    answer({ offsetsMs })
   }
 
   return (
@@ -36,7 +35,7 @@ export function ClockForm({ imported: { incident, summary, corrections, source }
       className="clock-form"
       onSubmit={(event) => {
         event.preventDefault()
-        finish(offsetsMs)
+        finish(changed)
       }}
     >
       <p>{logs.enterOffsets}</p>
@@ -60,7 +59,7 @@ export function ClockForm({ imported: { incident, summary, corrections, source }
                     aria-label={logs.offsetOf(name)}
                     spec={OFFSET}
                     keptAs={`${keptAs} ${id}`}
-                    value={offsetsMs.get(id) ?? 0}
+                    value={typed.get(id) ?? current.get(id) ?? 0}
                     change={(ms) => change(id, ms)}
                   />
                 </td>
@@ -70,7 +69,7 @@ export function ClockForm({ imported: { incident, summary, corrections, source }
         </tbody>
       </table>
       <div className="row">
-        <button type="submit" className="prime" disabled={!isChanged || !isValid}>
+        <button type="submit" className="prime" disabled={changed.size === 0 || !isValid}>
           {logs.proceed}
         </button>
         <button type="button" onClick={() => finish(current)}>

@@ -51,27 +51,23 @@ const MAX_INVERSIONS = 50
 /** A smaller difference between clocks is not worth a question. Many logs do not even show it. */
 const MIN_GAP_MS = 1000
 
-export const clocksIn = (doubt: ClockDoubt): readonly Clock[] =>
-  doubt.kind === 'skew' ? doubt.clocks : [doubt.behind, doubt.ahead]
-
-/** Returns the first doubt about a host that has no offset yet. */
+/** Offsets that are given are checked again, since one may have the wrong sign or unit. */
 export function clockDoubtOf(
   reading: Reading,
   { offsetsMs = new Map() }: Corrections,
 ): ClockDoubt | undefined {
   // An offset of 0 is the answer that the other clocks are right.
-  if ([...offsetsMs.values()].includes(0)) return undefined
-  for (const doubtsIn of [
-    skewDoubts,
-    inversionDoubts,
-    unansweredDoubts,
-    lateStartDoubts,
-    returnDoubts,
-    twinDoubts,
-  ])
-    for (const doubt of doubtsIn(reading))
-      if (clocksIn(doubt).some(({ host }) => !offsetsMs.has(host))) return doubt
-  return undefined
+  const isSettled =
+    [...offsetsMs.values()].includes(0) || reading.summary.hosts.every(({ id }) => offsetsMs.has(id))
+  if (isSettled) return undefined
+  return (
+    skewDoubt(reading) ??
+    inversionDoubt(reading) ??
+    unansweredDoubt(reading) ??
+    lateStartDoubt(reading) ??
+    returnDoubt(reading) ??
+    twinDoubt(reading)
+  )
 }
 
 function clockOf({ observer }: LoggedEvent, { incident, summary }: Reading): Clock {
@@ -94,7 +90,7 @@ function refutationsIn(outage: Outage | undefined, reading: Reading): LoggedEven
 const LENGTH_NOISE_MS = 4000
 
 /** Clocks that seem to differ are in doubt only if the number or the length of a member's outages depends on it. */
-function* skewDoubts(reading: Reading): Generator<ClockDoubt> {
+function skewDoubt(reading: Reading): ClockDoubt | undefined {
   const { incident, summary } = reading
   const skews = skewsOf(incident)
   const clocks = summary.hosts
@@ -106,13 +102,13 @@ function* skewDoubts(reading: Reading): Generator<ClockDoubt> {
     })
     .sort((a, b) => Math.abs(b.aheadMs) - Math.abs(a.aheadMs))
   const [worst] = clocks
-  if (!worst) return
+  if (!worst) return undefined
   const member = memberChangedBy(skews, reading) ?? flappingMember(Math.abs(worst.aheadMs), reading)
-  if (member === undefined) return
+  if (member === undefined) return undefined
   const lines = incident.events.filter(({ observer }) => observer === worst.member)
   const { line } =
     lines.find(({ subject, kind }) => subject === member && kind !== 'live') ?? lines.at(-1) ?? {}
-  if (line) yield { kind: 'skew', line, clocks }
+  return line && { kind: 'skew', line, clocks }
 }
 
 /** Returns a member that is accused again so soon that a clock error of about `errorMs` may split or merge its outages. */
@@ -121,10 +117,7 @@ function flappingMember(errorMs: number, reading: Reading): number | undefined {
   for (const outage of reading.outages) {
     const { member, startMs, lastMs, durationMs = 0 } = outage
     const quietMs = startMs - (lastEndMs.get(member) ?? -Infinity)
-    const [refutation, another] = refutationsIn(outage, reading)
-    const failsAfterwards =
-      refutation && linesOf(outage, 'dead', reading).some(({ timeMs }) => timeMs > refutation.timeMs)
-    if (quietMs <= errorMs + MIN_REPEAT_MS || another || failsAfterwards) return member
+    if (quietMs <= errorMs + MIN_REPEAT_MS || refutationsIn(outage, reading).length > 1) return member
     lastEndMs.set(member, Math.max(lastMs, startMs + durationMs))
   }
   return undefined
@@ -162,7 +155,7 @@ function differ(outages: readonly Outage[], others: readonly Outage[] = []): boo
  * A reaction that is logged before its accusation is the clearest sign. It is let pass only if it is slight, or if
  * there is a single outage and correcting either clock leaves it as it is.
  */
-function* inversionDoubts(reading: Reading): Generator<ClockDoubt> {
+function inversionDoubt(reading: Reading): ClockDoubt | undefined {
   const { incident, summary, outages } = reading
   const { events } = incident
   const outageOf = (event: number): Outage | undefined =>
@@ -188,24 +181,24 @@ function* inversionDoubts(reading: Reading): Generator<ClockDoubt> {
       ? []
       : { doubt, isApart, reaction, accusation }
   })
-  yield* open.filter(({ isApart }) => isApart).map(({ doubt }) => doubt)
-  const large = open.filter(({ doubt }) => doubt.gapMs >= MIN_GAP_MS)
-  if (large.length === 0) return
+  const apart = open.find(({ isApart }) => isApart)
+  if (apart) return apart.doubt
   // A map keeps the last offset of each observer, so the largest has to come last.
-  const ascending = large.toReversed()
+  const ascending = open.filter(({ doubt }) => doubt.gapMs >= MIN_GAP_MS).toReversed()
+  if (ascending.length === 0) return undefined
   const forward = new Map(ascending.map(({ reaction, doubt }) => [reaction.observer, doubt.gapMs]))
   const back = new Map(ascending.map(({ accusation, doubt }) => [accusation.observer, -doubt.gapMs]))
   const isHarmless =
     outages.length === 1 &&
     [forward, back].every((offsetsMs) => memberChangedBy(offsetsMs, reading) === undefined)
-  if (!isHarmless) yield* large.map(({ doubt }) => doubt)
+  return isHarmless ? undefined : ascending.at(-1)?.doubt
 }
 
 /**
  * In memberlist, a suspicion ends in a refutation or a verdict. One that has neither counts as an outage of its own,
  * but with other clocks it belongs to the refuted outage before or after it.
  */
-function* unansweredDoubts(reading: Reading): Generator<ClockDoubt> {
+function unansweredDoubt(reading: Reading): ClockDoubt | undefined {
   for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, outage] of own.entries()) {
       if (!isUnanswered(outage)) continue
@@ -221,9 +214,10 @@ function* unansweredDoubts(reading: Reading): Generator<ClockDoubt> {
         if (!line || gapMs <= PROBE_LAG_MS || gapMs > EPISODE_GAP_MS) continue
         // A host that took part in the refuted outage has shown that its clock is nearly right.
         if (reporters.includes(suspicion.observer) && gapMs > MIN_REPEAT_MS) continue
-        yield { kind: 'unanswered', line, behind, ahead, gapMs }
+        return { kind: 'unanswered', line, behind, ahead, gapMs }
       }
     }
+  return undefined
 }
 
 /** A start is no answer, since a wrong clock can put a suspicion before the member's first start. */
@@ -235,7 +229,7 @@ function isUnanswered({ worst, hasRefuted, ending }: Outage): boolean {
  * In memberlist, a member comes back by refuting or restarting. A return without either counts as an outage of its own,
  * but with other clocks it belongs to the refuted outage before or after it.
  */
-function* returnDoubts(reading: Reading): Generator<ClockDoubt> {
+function returnDoubt(reading: Reading): ClockDoubt | undefined {
   for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, outage] of own.entries()) {
       if (outage.ending !== 'came-back' || outage.hasRefuted || outage.isPlanned) continue
@@ -252,20 +246,21 @@ function* returnDoubts(reading: Reading): Generator<ClockDoubt> {
       if (gapMs < MIN_GAP_MS || gapMs > MIN_REPEAT_MS) continue
       const [earlier, later] = nearest.timeMs < back.timeMs ? [nearest, back] : [back, nearest]
       const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
-      yield { kind: 'return', line: back.line, behind, ahead, gapMs }
+      return { kind: 'return', line: back.line, behind, ahead, gapMs }
     }
+  return undefined
 }
 
 /**
  * If a member's clock is ahead, the start at the top of its log may fall into its outage, and pass for a restart. Its
  * peers then log its join only before the outage.
  */
-function* lateStartDoubts(reading: Reading): Generator<ClockDoubt> {
+function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
   const { events } = reading.incident
   const restarts = reading.outages.filter(
     ({ ending, worst, isPlanned }) => ending === 'restarted' && worst !== 'left' && !isPlanned,
   )
-  if (restarts.length === 0) return
+  if (restarts.length === 0) return undefined
   const joins = groupBy(
     events.filter(({ kind }) => kind === 'live'),
     ({ subject }) => subject,
@@ -283,15 +278,16 @@ function* lateStartDoubts(reading: Reading): Generator<ClockDoubt> {
     if (!seen || seen.timeMs >= startMs) continue
     const [behind, ahead] = [clockOf(seen, reading), clockOf(start, reading)]
     const gapMs = start.timeMs - seen.timeMs
-    if (gapMs <= MAX_SKEW_MS) yield { kind: 'late-start', line: start.line, behind, ahead, gapMs }
+    if (gapMs <= MAX_SKEW_MS) return { kind: 'late-start', line: start.line, behind, ahead, gapMs }
   }
+  return undefined
 }
 
 /**
  * Every host notices an outage of more than a few seconds, even where each reaches its own verdict, as in Cassandra. So
  * two of about the same length that no host logs both of may be one outage on two clocks.
  */
-function* twinDoubts(reading: Reading): Generator<ClockDoubt> {
+function twinDoubt(reading: Reading): ClockDoubt | undefined {
   const eventAt = (index = -1): LoggedEvent => reading.incident.events[index] as LoggedEvent
   for (const own of groupBy(reading.outages.filter(hasKnownLength), ({ member }) => member).values())
     for (const [index, later] of own.entries()) {
@@ -301,9 +297,25 @@ function* twinDoubts(reading: Reading): Generator<ClockDoubt> {
       if (Math.min(firstMs, secondMs) < MIN_REPEAT_MS || Math.abs(firstMs - secondMs) > MIN_REPEAT_MS)
         continue
       const [first, second] = [eventAt(earlier.evidence[0]), eventAt(later.evidence[0])]
-      const [behind, ahead] = [clockOf(first, reading), clockOf(second, reading)]
       const gapMs = later.startMs - earlier.startMs
-      if (second.line && behind.host !== ahead.host && gapMs <= MAX_SKEW_MS)
-        yield { kind: 'twin', line: second.line, behind, ahead, gapMs }
+      if (!second.line || gapMs > MAX_SKEW_MS || agreeOnAnOutage(first.observer, second.observer, reading))
+        continue
+      return {
+        kind: 'twin',
+        line: second.line,
+        behind: clockOf(first, reading),
+        ahead: clockOf(second, reading),
+        gapMs,
+      }
     }
+  return undefined
+}
+
+/** Whether two hosts first log some outage at nearly the same time. */
+function agreeOnAnOutage(one: number, other: number, { incident: { events }, outages }: Reading): boolean {
+  return outages.some(({ evidence }) => {
+    const firstMs = (observer: number): number =>
+      events[evidence.find((index) => events[index]?.observer === observer) ?? -1]?.timeMs ?? NaN
+    return Math.abs(firstMs(one) - firstMs(other)) <= MIN_REPEAT_MS
+  })
 }

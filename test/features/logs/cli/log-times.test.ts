@@ -225,7 +225,7 @@ test('a clock that splits an outage in two is refused, until an offset says whet
   const refuting = (time) => `2026-03-04T${time}Z [WARN] memberlist: Refuting a dead message (from: alder)`
   const hosts = { alder: IN_UTC, cedar: [refuting('09:09:00')] }
   expect((await read(hosts)).stderr).toMatch(
-    /cedar\.log:2.*cedar is about 1.min 30.s behind.*--offset cedar=0s/,
+    /cedar\.log:2.*cedar is about 1.min 30.s behind.*--offset alder=0s/,
   )
   for (const offset of ['60s', '90s'])
     expect((await read(hosts, `--offset=cedar=${offset}`)).outages).toEqual(ONE)
@@ -250,7 +250,7 @@ test('a reaction before a suspicion gives only a minimum, so no offset is offere
     cedar: ['2026-03-04T09:09:00Z [WARN] memberlist: Refuting a suspect message (from: alder)'],
   })
   expect(stderr).toMatch(/cedar\.log:2.* 1.min before alder.*by at least that much/)
-  expect(stderr.match(/--offset \S+=\w+/g)).toEqual(['--offset HOST=TIME', '--offset cedar=0s'])
+  expect(stderr.match(/--offset \S+=\w+/g)).toEqual(['--offset HOST=TIME', '--offset alder=0s'])
 })
 
 test('a refutation shortly after the return that it caused is no second outage', async () => {
@@ -270,7 +270,7 @@ describe('a suspicion without an outcome, near one that was refuted', () => {
 
   test('is refused, until an offset says whether the clock is wrong', async () => {
     const hosts = { ...refuted, birch: [suspect('09:10:21')] }
-    expect((await read(hosts)).stderr).toMatch(/birch\.log:2.* 20.s away.*cedar and birch.*--offset cedar=0s/)
+    expect((await read(hosts)).stderr).toMatch(/birch\.log:2.* 20.s away.*cedar and birch.*--offset alder=0s/)
     expect((await read(hosts, '--offset=birch=-20s')).outages).toHaveLength(1)
     expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
   })
@@ -279,7 +279,7 @@ describe('a suspicion without an outcome, near one that was refuted', () => {
     const hosts = { ...refuted, birch: [suspect('09:10:21')], elm: [suspect('09:10:41')] }
     expect((await read(hosts, '--offset=birch=-20s')).stderr).toMatch(/elm\.log:2.* 40.s away/)
     expect((await read(hosts, '--offset=cedar=20s')).stderr).toMatch(
-      /elm\.log:2.* 20.s away.*other clocks are right, add --offset elm=0s/,
+      /elm\.log:2.* 20.s away.*other clocks are right, add --offset alder=0s/,
     )
     expect((await read(hosts, '--offset=birch=-20s', '--offset=elm=-40s')).outages).toHaveLength(1)
     expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
@@ -391,6 +391,12 @@ describe('the evidence of a wrong clock', () => {
       expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
     })
 
+    test('unless another outage shows that the clocks agree', async () => {
+      const shared = down('09:30:00', '09:31:00')
+      const hosts = { alder: [...alder, ...shared], birch: [...down('09:15:00', '09:15:30'), ...shared] }
+      expect((await read(hosts)).outages).toHaveLength(3)
+    })
+
     test.each([
       ['a host logs both', { alder, birch: [...alder, ...down('09:11:06', '09:11:30')] }],
       ['their lengths differ', { alder, birch: down('09:11:00', '09:12:00') }],
@@ -464,6 +470,11 @@ describe('hosts that log the same changes at different times', () => {
     const hosts = { alder: ahead, birch: IN_UTC, elm: IN_UTC, fir: outage('2026-03-04T09:08:#Z') }
     expect((await read(hosts, '--offset=alder=-50s')).stderr).toMatch(/fir is about 2.min behind/)
     expect((await read(hosts, '--offset=alder=-60s', '--offset=fir=120s')).outages).toEqual(ONE)
+  })
+
+  test.each(['60s', '-60ms'])('are refused again after the mistaken offset %s', async (offset) => {
+    const { stderr } = await read({ alder: ahead, birch: IN_UTC, elm: IN_UTC }, `--offset=alder=${offset}`)
+    expect(stderr).toMatch(/alder is about .* ahead.*other clocks are right, add --offset birch=0s/)
   })
 
   test('are not refused if the outages stay the same', async () => {

@@ -286,7 +286,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         twin: (place: string, behind: string, ahead: string, gapMs: number): string =>
           `At ${place}, ${ahead} logs an outage ${longDuration(gapMs)} after ${behind} logs one of about the same length, and no host logs both. Either their clocks differ by about that much, or these are two outages.`,
         skew: (place: string, clocks: readonly { name: string; aheadMs: number }[]): string =>
-          `The hosts log the same changes at different times, as at ${place}, and the outages may depend on whose clock is right. Compared with the others, ${names(clocks.map(({ name, aheadMs }) => `${name} is about ${longDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead' : 'behind'}`))}.`,
+          `The hosts log the same changes at different times, as at ${place}, and the outages may depend on whose clock is right. Compared with the other logs, ${names(clocks.map(({ name, aheadMs }) => `${name} is about ${longDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead' : 'behind'}`))}.`,
         untimed: (place: string): string =>
           `The line at ${place} begins or ends an outage, but has no time that can be read. Add its time, or remove the line.`,
         unordered: (place: string): string =>
@@ -306,7 +306,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         'cut-line': (file: string, line: number) =>
           `Line ${line} of ${file} seems to be about membership, but a pager has cut it off. Save the log again without one, as journalctl --no-pager does.`,
         'wrapped-name': (file: string, line: number) =>
-          `A line break cuts a member’s name in two in the entry at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines.`,
+          `A line break cuts a member’s name in two in the entry at line ${line} of ${file}, or breaks a JSON string there. Save the log to a file instead of copying it from a terminal, or join its lines.`,
         'nested-records': (file: string, line: number, filter: string) =>
           `The JSON at line ${line} of ${file} holds several records. Put each on a line of its own, for example with jq -c '${filter}'.`,
         'not-text': (file: string) => `${file} is not text. Export a binary journal with journalctl first.`,
