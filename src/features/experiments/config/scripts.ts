@@ -14,8 +14,8 @@ export interface Script {
   readonly isBuildStep?: boolean
 }
 
-/** A text without any of these runs from top to bottom. */
-const CONTROL = /&&|\|\||\(\s?\)|\b(?:then|do|case|function|exit|exec|return)\b/
+/** A text without any of these runs from top to bottom, and only sets things. */
+const CONTROL = /&&|\|\||\(\s?\)|\b(?:then|do|case|function|exit|exec|return|unset)\b|>&2/
 /** Shows that a text is a script, even if it has a syntax error. */
 const SHELL_SIGNS = [
   /^#!.*sh\b/,
@@ -53,8 +53,8 @@ const withoutCommentLines = (text: string): string => text.replace(/^[ \t]*#.*\n
 export function scriptsIn(text: string): Script[] {
   if (!isMarked(text)) return []
   const code = withoutCommentLines(text).trimStart()
-  if (!CONTROL.test(code)) return [scriptOf(MARK)]
   if (INSTRUCTION.test(code)) return scriptsInDockerfile(code)
+  if (!CONTROL.test(code)) return [scriptOf(MARK)]
   const isJson = /^(?:\{\s*"|\[\s*(?:\{|"[^"]*"\s*,))/.test(code)
   const scripts = isJson ? stringsIn(code).flatMap(scriptsIn) : []
   if (!isJson && YAML_START.test(code)) scripts.push(...scriptsInYaml(text))
@@ -62,7 +62,11 @@ export function scriptsIn(text: string): Script[] {
 }
 
 function scriptsInDockerfile(code: string): Script[] {
-  const scripts = [...code.matchAll(WHOLE_INSTRUCTION)].flatMap(([, name, body = '']) => {
+  const instructions = [...code.matchAll(WHOLE_INSTRUCTION)]
+  const lastOf = new Map(instructions.map(([, name], index) => [name, index]))
+  const scripts = instructions.flatMap(([, name, body = ''], index) => {
+    // An image has only its last command, even if another stage has one too.
+    if ((name === 'CMD' || name === 'ENTRYPOINT') && lastOf.get(name) !== index) return []
     const found = scriptsIn(body.replace(/^<<.*\n([\s\S]*)\n\w+$/, '$1'))
     return found.map((script) => ({ ...script, isBuildStep: name === 'RUN' }))
   })

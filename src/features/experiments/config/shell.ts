@@ -70,7 +70,7 @@ function alwaysSets(script: Script, depth: number): boolean {
   })
 }
 
-/** If `command` assigns a variable, returns the programs that get its value. Null means that it is overwritten. */
+/** If `command` assigns a variable, returns the programs that get its value. Null means that it is overwritten or unset. */
 function usersOf(command: Command, all: readonly Command[], source: string): Command[] | null {
   const [, first] = (isStep(command) && ASSIGNED.exec(source.slice(command.pos, command.end))) || []
   if (!first) return []
@@ -79,6 +79,7 @@ function usersOf(command: Command, all: readonly Command[], source: string): Com
   for (const later of all.filter(({ pos }) => pos >= command.end)) {
     const text = source.slice(later.pos, later.end)
     const [, assigned, appends] = (isStep(later) && ASSIGNED.exec(text)) || []
+    if (wordsOf(later)[0] === 'unset' && wordsOf(later).includes(first.replace(MARK, ''))) return null
     if (variablesIn(text).some((variable) => variables.has(variable))) {
       if (assigned) variables.add(assigned)
       else if (later.name && !isStep(later) && !hasTest(later)) users.push(later)
@@ -181,8 +182,8 @@ function mayJump(node: SyntaxNode, jumps: readonly string[]): boolean {
 
 /** Whether a command passes on the setting. A substitution or a string may be a script of its own. */
 function hasSetting(command: Command, depth: number): boolean {
-  // A test only mentions the setting.
-  if (hasTest(command)) return false
+  // A test or a message to the user only mentions the setting.
+  if (hasTest(command) || (wordsOf(command)[0] === 'echo' && command.redirects.some(isToStderr))) return false
   const parts = descendantsOf(command)
   const substitutions = parts.map(substitutionIn).filter(isMarked)
   if (substitutions[0]) return isReached(substitutions[0], depth + 1)
@@ -190,6 +191,9 @@ function hasSetting(command: Command, depth: number): boolean {
   const isData = /^(?:sed|awk|perl)$/.test(wordsOf(command)[0] ?? '')
   return parts.map(stringIn).some((text) => isMarked(text) && (isData || isReached(text, depth + 1)))
 }
+
+const isToStderr = (node: SyntaxNode): boolean =>
+  node.type === 'Redirect' && node.operator === '>&' && node.target?.value === '2'
 
 function substitutionIn(node: SyntaxNode): string {
   const isSubstitution = node.type === 'CommandExpansion' || node.type === 'ProcessSubstitution'

@@ -91,6 +91,8 @@ const SEPARATORS = [
   /\s+value *[=:] */,
   // The reply to Redis's CONFIG GET.
   /\s+2\) |\n(?=\d+$)/,
+  // A command that YAML folds between a flag and its value.
+  /(?<=\s--[\w.-]{1,200})[ \t]*\n[ \t]+(?=[^\s-])/,
   /[ \t]+(?:\\\n\s*)?/,
 ].map(({ source }) => source)
 /** HOCON allows a space before the unit. */

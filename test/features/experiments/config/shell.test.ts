@@ -39,6 +39,7 @@ check('a function or a branch', {
     `main() {\n  ${START}\n}\nmain "$@"`,
     `if a; then ${START}; elif b; then ${RUN}; else exit 1; fi`,
     `case $1 in\n  a) ${ASSIGN} ;;\n  b) exit 1 ;;\nesac\n${RUN}`,
+    `echo "Tip: pass --${LINE} for tests" >&2\nredis-server`,
     `if mkdir /lock; then ${APPEND}; fi\n${RUN}`,
     `if grep -q "${LINE}" redis.conf; then echo slow; fi\n${RUN}`,
     `redis-server $(${DEV} && echo --${LINE} --port 7000)`,
@@ -83,6 +84,7 @@ check('a variable', {
     `${ASSIGN}\nif ${DEV}; then ${RUN}; else redis-server; fi`,
     `${ASSIGN}\necho "$ARGS"\nif ${DEV}; then ${RUN}; else redis-server; fi`,
     `${ASSIGN}\nif ${DEV}; then ARGS=""; fi\nexec ${RUN}`,
+    'export REDIS_CLUSTER_NODE_TIMEOUT=9000\nunset REDIS_CLUSTER_NODE_TIMEOUT\nredis-server',
     `SLOW="--${LINE}"\nARGS="$SLOW"\nif ${DEV}; then exec ${RUN}; fi\nexec redis-server`,
     `export ${ASSIGN}\nif ${DEV}; then ${RUN}; else redis-server; fi`,
   ],
@@ -160,6 +162,8 @@ for (const [name, inHost] of Object.entries(HOSTS))
 check('another file', {
   read: [
     `FROM redis\nRUN fetch-module \\\n  # A comment\n  && ${APPEND}\nCMD ["redis-server"]`,
+    'services:\n  a:\n    command: >\n      redis-server --cluster-node-timeout\n      9000 --appendonly yes',
+    `FROM redis\nCMD redis-server\nCMD ${START}`,
     `FROM redis\nRUN exit 0\nRUN ${APPEND}`,
     `a:\n  command: sh -c "exit 0"\nb:\n  command: >\n    sh -c "IP=$$(hostname -i) &&\n    ${START}"`,
     `[Service]\nDescription=Redis (it's clustered)\nExecStart=/bin/sh -c 'cd /data && exec ${START}'`,
@@ -175,6 +179,7 @@ check('another file', {
   refused: [
     `FROM redis\nRUN fetch-module && ${APPEND}; echo done`,
     `FROM redis\nRUN fetch-module && ${APPEND} || true`,
+    `FROM redis AS test\nCMD ${START}\nFROM redis\nCMD redis-server`,
     `runcmd:\n  - [ -f /etc/slow ] && ${START}`,
     `[Service]\nDescription=Redis (it's clustered)\nExecStart=/bin/sh -c 'probe || ${START}'`,
     `if ${DEV}; then\n  cat > a.yaml <<EOF\ncommand: ${START}\nEOF\nfi`,
@@ -185,6 +190,11 @@ test.each([
   ["gossip_lan {\n  suspicion_mult = 6 // don't do less\n}", '6'],
   ['akka.cluster.failure-detector.threshold = 12 // in case of GC (long)', '12'],
 ])('the comment in %j is no script', (text, value) => expect(outcome(text)).toBe(value))
+
+test('a variable on the line below its flag is refused', () => {
+  const command = 'redis-server --cluster-enabled yes --cluster-node-timeout\n      ${TIMEOUT} --port 7000'
+  expect(outcome(`services:\n  a:\n    command: >\n      ${command}`)).toBe('placeholder@4')
+})
 
 test('each setting of a script is judged by itself', () => {
   const write = (setting) => `cat >> a.hcl <<EOF\ngossip_lan { ${setting} }\nEOF`
