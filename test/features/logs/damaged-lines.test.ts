@@ -54,12 +54,6 @@ test('lines of one length under their headings are not taken for wrapped ones', 
   expect(outages).toMatchObject([{ member: 'cedar', reporters: ['alder', 'birch', 'elm'] }])
 })
 
-test('a joined line is subject to the limit on a line’s length', async () => {
-  const endless = consul('08:00', 'x'.repeat(1_000_000))
-  const { stderr } = await run([...CONSUL, endless].flatMap((line) => line.match(/.{1,80}/g)))
-  expect(stderr).toContain('has a line of more than 1,000,000 characters')
-})
-
 test('a name that stays cut in two is refused', async () => {
   const down = (name) => `2027-01-05T10:08:00.000Z [INFO] serf: EventMemberFailed: ${name}`
   const { stderr, code } = await run([down('ce'), 'dar <redacted>', ...CONSUL])

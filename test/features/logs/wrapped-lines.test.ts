@@ -33,12 +33,15 @@ async function eventsIn(text) {
 async function expectSameAtEveryWidth(text, step = 1) {
   const clean = await eventsIn(text)
   expect(clean.length).toBeGreaterThan(0)
+  let [copies, undecided] = [0, 0]
   for (const wrapper of Object.keys(WRAPPERS))
-    for (let width = 40; width <= 200; width += step) {
+    for (let width = 40; width <= 200; width += step, copies++) {
       const events = await eventsIn(wrap(text, wrapper, width))
-      // A line that ends in Cassandra's `>` cannot be told from one that a pager has cut off.
-      if (events.code !== 'cut-line') expect(events, `${wrapper}, ${width} columns`).toEqual(clean)
+      // A single break in a name cannot be told from a remark, nor Cassandra's `>` from a pager's.
+      if (events.code === 'wrapped-name') undecided++
+      else if (events.code !== 'cut-line') expect(events, `${wrapper}, ${width} columns`).toEqual(clean)
     }
+  expect(undecided / copies).toBeLessThan(0.05)
 }
 
 const HARD_CASES = [
@@ -147,12 +150,76 @@ describe.each([
     'exit status 1',
     'bash-5.1# cat consul.log',
     '10.0.0.2',
+    '3 days later we restarted it',
+    'password: this is not the first time',
   ])('is not continued by %j', (below) => {
     const lines = ['alder:', at(1, 'agent: Synced'), longest, below, at(10, 'agent: Synced')]
     const passed = []
-    const joiner = createLineJoiner(1000, (text) => passed.push(text))
+    const joiner = createLineJoiner((text) => passed.push(text), expect.unreachable)
     for (const line of lines) joiner.push(line)
     joiner.end()
     expect(passed).toEqual(lines)
+  })
+})
+
+test.each(['etc.', 'hvs.CAESIJx7Kq'])(
+  '%j below a name is refused, since it may be the rest of that name',
+  async (below) => {
+    const lines = [at(1, 'agent: Synced'), at(9, 'serf: EventMemberReap: web-3'), below]
+    expect(await eventsIn(lines.join('\n'))).toEqual({ code: 'wrapped-name', file: 'a.log', line: 2 })
+  },
+)
+
+describe('a paste that is not wrapped', () => {
+  const failed = at(9, 'serf: EventMemberFailed: cedar 10.0.0.9')
+  function joined(lines) {
+    const passed = []
+    const joiner = createLineJoiner((text) => passed.push(text), expect.unreachable)
+    for (const line of lines) joiner.push(line)
+    joiner.end()
+    return passed
+  }
+
+  test.each([
+    'on web-#',
+    'host: web-#',
+    'logs from web-#',
+    'kubectl logs web-#',
+    'web-#',
+    '10.0.0.#',
+    'web-# (leader)',
+  ])('keeps headings such as %j', (heading) => {
+    const hosts = ['1', '2', '3'].flatMap((host) => [heading.replace('#', host), failed])
+    const lines = ['I see this in my cluster.', ...hosts]
+    expect(joined(lines)).toEqual(lines)
+  })
+
+  test('keeps headings in words, even if the first lines have none', () => {
+    const lines = [failed, 'on web-2', failed, 'on web-3', failed]
+    expect(joined(lines)).toEqual(lines)
+  })
+
+  test('keeps the rows of a table', () => {
+    const lines = [
+      failed,
+      ...[1, 2, 3].map(
+        (host) => `web-${host}  10.0.0.${host}:8301  alive   server  1.9.0  2         dc1  <all>`,
+      ),
+    ]
+    expect(joined(lines)).toEqual(lines)
+  })
+
+  test('keeps a whole line in another format', () => {
+    const line = 'Jan  5 10:00:05 web-1 consul[1]: serf: EventMemberFailed: web-3 10.0.0.3'
+    const synced = at(1, 'agent: Synced service "web-frontend-primary-a"')
+    expect(joined([synced, 'retrying', synced, 'retrying', synced, line]).at(-1)).toBe(line)
+  })
+
+  test('may have a dump of more than a million characters', async () => {
+    const dump = Array.from({ length: 15_000 }, () => 'abcd'.repeat(19))
+    const events = await eventsIn(
+      [failed, ...dump, at(30, 'serf: EventMemberJoin: cedar 10.0.0.9')].join('\n'),
+    )
+    expect(events.map(({ kind }) => kind)).toEqual(['dead', 'live'])
   })
 })

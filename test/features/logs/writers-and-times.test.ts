@@ -25,6 +25,14 @@ const FAILED = serf('2025/04/08 14:10:13', 'Failed')
 
 describe('a paste', () => {
   test.each([
+    '$ ssh birch cat consul.log',
+    'ssh birch journalctl -u consul',
+    "me@laptop:~$ ssh -p 2222 root@birch 'sudo tail /var/log/consul.log'",
+  ])('gives the lines below %j to the host that it names', async (heading) => {
+    expect(await writersIn(`alder:\n${FAILED}\n${heading}\n${FAILED}`)).toEqual(['alder', 'birch'])
+  })
+
+  test.each([
     'A server wrote:',
     '### The other machine',
     '--- second server, later ---',
@@ -37,7 +45,6 @@ describe('a paste', () => {
     'C:\\consul>type consul.log',
     'Error log of the other server:',
     'birch: (another server)\n------',
-    '$ ssh birch cat consul.log',
     'me@laptop:~$ grep 14:10:13 other.log',
   ])('does not give the lines below %j to the previous host', async (heading) => {
     expect(await writersIn(`alder:\n${FAILED}\n${heading}\n${FAILED}`)).toEqual(['alder', null])

@@ -13,6 +13,7 @@ const CERTAIN = [
   /^==> (?:\.\/)?(\S+?)(?:\.log)? <==$/,
   // The command that printed the lines.
   /\b(?:kubectl|docker|podman)(?: -n \S+)? logs(?: (?:-[cn]|--namespace|--since|--tail) \S+| (?!-[cnl] |--(?:namespace|since|tail) )-\S+)* (?:pod\/)?(\w[\w.-]*)(?= |$)/,
+  /(?:^|[$#%] )ssh(?: -[ilp] \S+| -[^ilp\s]\S*)* (?:[\w.-]+@)?(\w[\w.-]*) ['"]?(?:sudo )?(?:journalctl|z?cat|tail|z?grep) /,
   /^\[?[\w.-]+@(\w[\w.-]*)[: ][^$#]*[$#] (?:sudo )?(?:journalctl |.* \/(?:var|opt|usr|srv|data)\/)/,
   // Ansible
   /^(\w[\w.-]*) \| (?:SUCCESS|CHANGED) \| rc=0 >>$/,
@@ -59,7 +60,7 @@ const OUTPUT =
   /^(?:at |\.{3} \d|\* |==> (?!.*<==$)|-- (?:Reboot|Boot|Logs|Journal) )|\w(?:Exception|Error)\b|[Bb]acktrace:|^\P{L}*$/u
 
 /** Whether the line is one that programs print without a time, other than a bare number. */
-export const isOutput = (text: string): boolean => /\p{L}/u.test(text) && OUTPUT.test(text)
+export const isProgramOutput = (text: string): boolean => /\p{L}/u.test(text) && OUTPUT.test(text)
 
 /** Whether the line reads like a person's sentence. */
 export const isSentence = (text: string): boolean =>
@@ -104,9 +105,22 @@ export function mayBeHeading(text: string, { afterGap, previous }: Position): bo
   return shapes.some((shape) => shape.test(text)) || (afterGap && PROSE.test(text))
 }
 
+/** Whether the line is a heading in words, such as `on web-2`, `kubectl logs web-2` or `web-2 (leader)`. */
+export function isWordedHeading(text: string): boolean {
+  if (/^[\w.-]+ \([a-z ]+\)$/i.test(text)) return true
+  // The end of a refutation, `from: alder)`, is no heading.
+  return !/\)$/.test(text) && !isMarkedHeading(text) && CERTAIN.some((pattern) => pattern.test(text))
+}
+
+/** Whether a line is a heading of the same style as `first`. On its own, it could be the end of a wrapped line. */
+export function isHeadingLike(first: string, text: string): boolean {
+  if (isWordedHeading(first)) return isWordedHeading(text)
+  return [LONE_NAME, ADDRESS].some((shape) => shape.test(first) && shape.test(text))
+}
+
 /** Whether a line looks like the rest of a word, and not like a remark, a heading or a program's output. */
 export function mayBeRestOfLine(text: string, afterHeading: boolean): boolean {
-  if (/^[\d.:-]*\d/.test(text)) return true
+  if (/^[\d.:-]*\d/.test(text)) return !/^\d+ [a-z]+ [a-z]/.test(text)
   if (!/^[.-]?\w/.test(text) || /^[A-Z][a-z]/.test(text) || isSentence(text) || OUTPUT.test(text))
     return false
   return !mayBeHeading(text, { usesHeadings: true, afterGap: false, previous: afterHeading ? '' : undefined })

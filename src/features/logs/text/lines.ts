@@ -80,7 +80,10 @@ export async function readLines(
     checkLength(text)
     onLine(text, isBlankPadding)
   }
-  const joiner = createLineJoiner(limits.lineLength, passOn)
+  const refuseWrap = (line: number): never => {
+    throw new LogError({ code: 'wrapped-name', file: file.name, line })
+  }
+  const joiner = createLineJoiner(passOn, refuseWrap)
   const emit = (text: string): void => {
     // Searching for single characters is many times faster than either pattern.
     const isClean = !MARKS.some((mark) => text.includes(mark))
@@ -98,7 +101,7 @@ export async function readLines(
   const checkStrings = (chunk: string): void => {
     const lines = (lastJsonLine + chunk).split('\n')
     const index = brokenStringIn(lines)
-    if (index >= 0) throw new LogError({ code: 'wrapped-name', file: file.name, line: jsonLines + index + 1 })
+    if (index >= 0) refuseWrap(jsonLines + index + 1)
     lastJsonLine = (lines.pop() as string).slice(-SLICE_BYTES)
     jsonLines += lines.length
   }

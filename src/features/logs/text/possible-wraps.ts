@@ -1,8 +1,9 @@
 /** Finds the line breaks that may be wraps: the line above is full, and nothing new starts below it. */
 import { mayHaveMessage } from '../parsing/parse.ts'
+import { maskCredentials } from './credentials.ts'
 import { hasTime, isLogLine } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
-import { isMarkedHeading, isOmission, isOutput, isPreamble } from './headings.ts'
+import { isHeadingLike, isMarkedHeading, isOmission, isPreamble, isProgramOutput } from './headings.ts'
 import { hasOpenQuote } from './unreadable.ts'
 
 export const MAX_WIDTH = 1000
@@ -10,13 +11,17 @@ export const MAX_WIDTH = 1000
 const MAX_LOST_SPACES = 5
 /** Lines of one format agree in this many characters, apart from their numbers. */
 const START_LENGTH = 14
+/** Longer runs are dumps, whose lines are better left apart. */
+const MAX_RUN_LENGTH = 16_384
 const MAX_FORMATS = 32
 
 const QUOTE_MARKS = /^(?:> ?)*> /
 /** An envelope ends soon after its time, or with logcli's labels. The program's own line follows, with another time. */
 const ENVELOPE = /\d:\d\d:\d\d\S*(?:\s+\S+){0,5}\s*$|"\} [\d/:T -]*$/
-/** A blank line, a code fence, or a line that its program has indented. */
-const SET_APART = /^(?:\s*$|```|\t| {6})/
+/** A blank line, a code fence, a line that its program has indented, or a row of a table. */
+const SET_APART = /^(?:\s*$|```|\t| {6}|(?:\S+ {2,}){3}\S)/
+/** A line with a level, or a whole JSON record, is no envelope. */
+const WHOLE_RECORD = /\[(?:DEBUG|INFO|WARN|ERR|ERROR)\]|^\{.*\}$/
 
 const unquoted = (line: string): string => (line[0] === '>' ? line.replace(QUOTE_MARKS, '') : line)
 const startOf = (text: string): string =>
@@ -45,13 +50,13 @@ function beginAlike(one: string, other: string): boolean {
   return true
 }
 
-/** Whether the first word of `next` would not have fitted on the line. */
+/** Whether the first word of `next` would not have fitted on the line, given that spaces may have been lost. */
 function hasNoRoom(line: string, next: string, width: number): boolean {
   const room = Math.max(0, width - line.length - MAX_LOST_SPACES)
   return line !== '' && room <= next.length && !unquoted(next).slice(0, room).includes(' ')
 }
 
-/** The length of the longest line of the log. A remark above or between its lines may be longer. */
+/** The length of the longest line that is from the log, or that may continue one. A remark may be longer. */
 export function widthOf(lines: readonly string[], keepsWords: boolean): number {
   let width = 0
   for (const [index, line] of lines.entries()) {
@@ -69,7 +74,9 @@ export function widthOf(lines: readonly string[], keepsWords: boolean): number {
 /** Whether a text that has the beginning of a log line lacks its end. */
 function isUnfinished(text: string): boolean {
   if (hasOpenQuote(text)) return true
-  return hasTime(text) ? ENVELOPE.test(text) && !mayHaveMessage(text) : startsLogLine(text)
+  return hasTime(text)
+    ? ENVELOPE.test(text) && !WHOLE_RECORD.test(text) && !mayHaveMessage(text)
+    : startsLogLine(text)
 }
 
 /** A fast test that most logs pass. It looks closely at only one line of each format. */
@@ -81,7 +88,7 @@ export function areAllWhole(lines: readonly string[]): boolean {
     if (starts.has(start) || line === '' || line[0] === '\t') return true
     starts.add(start)
     if (formats.some((other) => beginAlike(line, other))) return true
-    if (!startsLogLine(line) || !isLogLine(line) || hasOpenQuote(line)) return isOutput(line)
+    if (!startsLogLine(line) || !isLogLine(line) || hasOpenQuote(line)) return isProgramOutput(line)
     if (formats.length < MAX_FORMATS) formats.push(line)
     return true
   })
@@ -96,6 +103,10 @@ export interface Run {
 
 /** `keepsWords` is set if only whole words move to the next line. */
 export function runsIn(lines: readonly string[], width: number, keepsWords: boolean): Run[] {
+  const firstHeading =
+    lines
+      .slice(0, lines.findIndex(isFromLog))
+      .findLast((line, index) => !SET_APART.test(line) && lines[index - 1]?.length !== width) ?? ''
   let starts: ReadonlySet<string> | undefined
 
   const glueAfter = (line: string): string =>
@@ -134,6 +145,10 @@ export function runsIn(lines: readonly string[], width: number, keepsWords: bool
     const text = unquoted(lines[index] as string)
     if (beginAlike(text, above) || SET_APART.test(text) || startsEntry(index, above)) return false
     if (isPreamble(text) || isOmission(text)) return false
+    if (!hasOpenQuote(above) && isHeadingLike(firstHeading, text)) return false
+    // Some secrets are recognised only at the start of a line.
+    if (maskCredentials(text) !== text && maskCredentials(`x ${text}`) !== `x ${maskCredentials(text)}`)
+      return false
     // Akka lists members on indented lines.
     if (text.startsWith('  ') && /[[,]$/.test(above)) return false
     // A piece from the middle of a line may end in a colon too.
@@ -146,7 +161,11 @@ export function runsIn(lines: readonly string[], width: number, keepsWords: bool
     const [before, line] = [lines[index - 1] as string, lines[index] as string]
     // Reading a long text while it grows would copy it each time.
     const above = run && run.text.length <= MAX_WIDTH ? run.text : (run?.pieces[0] ?? before)
-    if (!isFull(index - 1) || !continues(index, unquoted(above))) {
+    if (
+      !isFull(index - 1) ||
+      (run?.text.length ?? 0) > MAX_RUN_LENGTH ||
+      !continues(index, unquoted(above))
+    ) {
       run = undefined
       continue
     }

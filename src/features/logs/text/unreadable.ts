@@ -10,7 +10,7 @@ const CUT_AFTER_LOGGER = /(?:serf|memberlist)[\w.]{0,8}:.{0,30}>$/
 const UNINDENTED = /^ ?(?!\{")\S/
 const JSON_LINE = /^\s*[{["]|":|","/
 
-export const hasOpenQuote = (text: string): boolean => text.split(/(?<!\\)"/).length % 2 === 0
+export const hasOpenQuote = (text: string): boolean => text.replace(/\\./g, '').split('"').length % 2 === 0
 
 /** Whether a pager has cut off a line that may be about membership. */
 export function isCutOff(line: string): boolean {

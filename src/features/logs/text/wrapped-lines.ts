@@ -5,7 +5,7 @@
 import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 import { hasTime, isLogLine } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
-import { isOutput, mayBeRestOfLine } from './headings.ts'
+import { isProgramOutput, isWordedHeading, mayBeRestOfLine } from './headings.ts'
 import { areAllWhole, isFromLog, MAX_WIDTH, type Run, runsIn, widthOf } from './possible-wraps.ts'
 import { hasOpenQuote } from './unreadable.ts'
 
@@ -35,6 +35,8 @@ interface Trial {
   /** The lines that end at a removed break. */
   readonly broken: readonly string[]
   readonly gain: number
+  /** The index of the first line that says more once it is joined. */
+  readonly firstGain?: number
 }
 
 /** What a line says about members: its kind, its time, its names and so on. */
@@ -70,13 +72,19 @@ function gainOf({ pieces, text }: Run, startsWithHeading: boolean): number {
   return gain + Number(isLonger) / 2 + Number(hasLastWord)
 }
 
-/** Whether the breaks alone show wrapping. The rest of a line about something else could be taken for a heading. */
+/** Whether the breaks alone show wrapping. Lines about other things are joined too, or their ends would pass for headings. */
 function looksWrapped({ runs, width }: Trial): boolean {
   const rests = runs.flatMap(({ pieces }) =>
     pieces.slice(1).filter((piece, index) => {
       const before = pieces[index] as string
       const isAtEdge = width <= MAIL_WIDTH || index > 0 || before.length >= width - 1 || before.endsWith(' ')
-      return isAtEdge && LOWER_CASE.test(piece) && !isOutput(piece) && !isLogLine(piece)
+      return (
+        isAtEdge &&
+        !isWordedHeading(piece) &&
+        LOWER_CASE.test(piece) &&
+        !isProgramOutput(piece) &&
+        !isLogLine(piece)
+      )
     }),
   )
   return rests.length > 1
@@ -87,11 +95,16 @@ function trialOn(lines: readonly string[], keepsWords: boolean): Trial {
   const width = widthOf(lines, keepsWords)
   const runs = runsIn(lines, width, keepsWords)
   const broken = runs.flatMap(({ pieces }) => pieces.slice(0, -1))
-  return { width, runs, broken, gain: runs.reduce((sum, run) => sum + gainOf(run, startsWithHeading), 0) }
+  const gains = runs.map((run) => gainOf(run, startsWithHeading))
+  const firstGain = runs[gains.findIndex((gain) => gain > 0)]?.from
+  return { width, runs, broken, gain: gains.reduce((sum, gain) => sum + gain, 0), firstGain }
 }
 
-function wrappedRunsIn(lines: readonly string[]): Run[] {
-  if (areAllWhole(lines)) return []
+/** One break that only makes a name longer may as well be a remark below that name. */
+const isUndecided = (trial: Trial): boolean => trial.gain < 1 && !looksWrapped(trial)
+
+function chosenTrial(lines: readonly string[]): Trial | undefined {
+  if (areAllWhole(lines)) return undefined
   const [atColumn, atSpaces] = [trialOn(lines, false), trialOn(lines, true)]
   const cut = atColumn.broken.filter((line) => line.length === atColumn.width).length
   const short = atSpaces.broken.filter(
@@ -100,27 +113,32 @@ function wrappedRunsIn(lines: readonly string[]): Run[] {
   const lead = atSpaces.gain - atColumn.gain
   const trials =
     lead > 0 || short > (lead === 0 ? cut * RAGGED_SHARE : cut) ? [atSpaces, atColumn] : [atColumn, atSpaces]
-  const taken = trials.find((trial) => trial.gain > 0 || looksWrapped(trial))
-  return taken?.runs ?? []
+  return trials.find((trial) => trial.gain > 0 || looksWrapped(trial))
 }
 
-/** Passes on whole lines. Blank padding before the next log line keeps its number. */
+/**
+ * Passes on whole lines. Blank padding before the next log line keeps its number. `onUndecided` gets the number of a
+ * line that may or may not go on below.
+ */
 export function createLineJoiner(
-  maxLength: number,
   onLine: OnLine,
+  onUndecided: (line: number) => void,
 ): { push(text: string): void; end(): void } {
   let lines: string[] = []
   let length = 0
   let joined = 0
+  let passed = 0
 
   function passOn(keptLines: number): void {
-    const runs = wrappedRunsIn(lines).reverse()
+    const trial = chosenTrial(lines)
+    if (trial && isUndecided(trial)) onUndecided(passed + (trial.firstGain ?? 0) + 1)
+    const runs = trial?.runs.toReversed() ?? []
     let index = 0
     while (index < lines.length) {
       const run = runs.at(-1)?.from === index ? runs.pop() : undefined
       const text = run?.text ?? (lines[index] as string)
       const count = run?.pieces.length ?? 1
-      const mayGoOn = text.length <= (run ? maxLength : MAX_WIDTH)
+      const mayGoOn = run !== undefined || text.length <= MAX_WIDTH
       if (mayGoOn && index + count > lines.length - keptLines) break
       if (joined > 0 && (hasTime(text) || startsLogLine(text))) for (; joined > 0; joined--) onLine('', true)
       onLine(text, false)
@@ -128,6 +146,7 @@ export function createLineJoiner(
       index += count
     }
     lines = lines.slice(index)
+    passed += index
     length = 0
   }
 
