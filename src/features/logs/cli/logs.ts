@@ -116,6 +116,7 @@ function wayOut(
   if (isAboutClocks(doubt)) {
     const { id = '' } = hosts.find((host) => !offsetsMs?.has(host.id)) ?? {}
     return [
+      ...(offsetsMs?.size ? ['That is what remains with your offsets.'] : []),
       'Add --offset HOST=TIME for each host whose clock is wrong, with a negative time for a clock that is ahead.',
       `If the ${offsetsMs?.size ? 'other ' : ''}clocks are right, add --offset ${quoted(shortest(id))}=0s.`,
     ]

@@ -38,7 +38,7 @@ export function ClockForm({ imported: { incident, summary, corrections, source }
         finish(changed)
       }}
     >
-      <p>{logs.enterOffsets}</p>
+      <p>{[...current.values()].some(Boolean) ? logs.checkOffsets : logs.enterOffsets}</p>
       <table>
         <thead>
           <tr>

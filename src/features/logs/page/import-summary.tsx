@@ -59,7 +59,7 @@ export function ImportSummary({ replay }: { readonly replay: Replay }) {
           <Questions {...parts} />
           <LabelQuestions unmatched={unmatched.labels} {...parts} />
           {parts.imported.summary.inversions.slice(0, MAX_INVERSIONS).map((inversion) => (
-            <InversionNote key={inversion.effect} inversion={inversion} {...parts} />
+            <InversionNote key={inversion.effect} inversion={inversion} replay={parts.replay} />
           ))}
           <Hosts {...parts} />
         </>
@@ -213,22 +213,10 @@ function WriterQuestion({
   )
 }
 
-/** Points out an effect that was logged before its cause, and offers the smallest clock offset that fixes it. */
-function InversionNote({
-  inversion,
-  replay,
-  imported,
-  correct,
-}: PartProps & { readonly inversion: Inversion }) {
+/** Points out an effect that was logged before its cause. */
+function InversionNote({ inversion, replay }: { readonly inversion: Inversion; readonly replay: Replay }) {
   const t = useMessages()
-  const { effect, cause, earlyMs } = inversion
-  const behind = replay.incident.events[effect]?.observer ?? 0
-  const shift = (): void => {
-    const offsetsMs = new Map<string, number>()
-    for (const { id, member } of imported.summary.hosts)
-      if (member === behind) offsetsMs.set(id, (imported.corrections.offsetsMs?.get(id) ?? 0) + earlyMs)
-    correct({ offsetsMs })
-  }
+  const { effect, cause } = inversion
   return (
     <div className="import-note">
       <p>
@@ -238,11 +226,6 @@ function InversionNote({
         <LoggedEventItem replay={replay} index={effect} />
         <LoggedEventItem replay={replay} index={cause} />
       </ol>
-      <button type="button" onClick={shift}>
-        <span>
-          <WholeNames text={t.logs.shift(replay.shortNames[behind] ?? '', earlyMs)} />
-        </span>
-      </button>
     </div>
   )
 }

@@ -11,6 +11,9 @@ import { LOG_SYSTEMS } from '../parsing/systems.ts'
 const SPREAD_MS = 2000
 /** Further apart, two outages more likely just resemble each other. */
 export const MAX_SKEW_MS = 600_000
+/** A shift of up to a day needs this many matching changes. One outage has two, which another may share by chance. */
+const MIN_FAR_MATCHES = 3
+const MAX_FAR_SKEW_MS = 86_400_000
 /** The share of a host's logged failures that a shift has to explain. */
 const MIN_SHARE = 0.5
 /** These bound the work for one host. */
@@ -46,7 +49,8 @@ export function skewsOf({ system, members, events }: Incident): Map<number, numb
   const timeline = createTimeline()
   const groups = new Set<Group>()
   for (const { observer, changes } of hosts) {
-    const { group = new Map(), shiftMs = 0 } = timeline.fit(changes) ?? {}
+    const { group = new Map(), shiftMs = 0 } =
+      timeline.fit(changes, MAX_SKEW_MS) ?? timeline.fit(changes, MAX_FAR_SKEW_MS) ?? {}
     groups.add(group.set(observer, shiftMs))
     timeline.add(witnessed(changes), shiftMs, group)
   }
@@ -118,13 +122,13 @@ function createTimeline() {
   }
 
   /** Finds the shift at which most of a host's changes match. If another is no better than none, none is taken. */
-  function fit(all: readonly Change[]): { group: Group; shiftMs: number } | undefined {
-    const changes = all.filter((change) => within(change, 0, MAX_SKEW_MS).length > 0).slice(0, MAX_COMPARED)
+  function fit(all: readonly Change[], reachMs: number): { group: Group; shiftMs: number } | undefined {
+    const changes = all.filter((change) => within(change, 0, reachMs).length > 0).slice(0, MAX_COMPARED)
     const asWritten = matchesAt(changes, 0)
     const unshifted = asWritten[0] && { group: asWritten[0].group, shiftMs: 0 }
     if (asWritten.length === changes.length) return unshifted
     const shifts = changes
-      .flatMap((change) => within(change, 0, MAX_SKEW_MS).map(({ timeMs }) => timeMs - change.timeMs))
+      .flatMap((change) => within(change, 0, reachMs).map(({ timeMs }) => timeMs - change.timeMs))
       .map((ms) => Math.round(ms / 1000) * 1000)
     const nearestFirst = [...new Set(shifts)].sort((a, b) => Math.abs(a) - Math.abs(b)).slice(0, MAX_SHIFTS)
     const candidates = nearestFirst.map((shiftMs) => matchesAt(changes, shiftMs))
@@ -138,6 +142,7 @@ function createTimeline() {
 
   function isConvincing(matched: readonly Change[], all: readonly Change[], shiftMs: number): boolean {
     const [first, last] = [matched[0], matched.at(-1)] as [Change, Change]
+    if (Math.abs(shiftMs) > MAX_SKEW_MS + SPREAD_MS && matched.length < MIN_FAR_MATCHES) return false
     // A verdict that is refuted at once reaches only some hosts, so it counts as one change.
     if (last.timeMs - first.timeMs <= SPREAD_MS && isOnlyLater(first, shiftMs)) return false
     // Across a partition, hosts log different failures, of which a few may fit by chance.

@@ -477,6 +477,16 @@ describe('hosts that log the same changes at different times', () => {
     expect(stderr).toMatch(/alder is about .* ahead.*other clocks are right, add --offset birch=0s/)
   })
 
+  test('are refused even 20 minutes apart, if they share more than one outage', async () => {
+    const both = (minute) => [
+      ...outage(`2026-03-04T09:${minute}:#Z`),
+      serf(`2026-03-04T09:${minute}:40Z`, 'Failed', 'fir'),
+    ]
+    const hosts = { alder: both(30), birch: both(10), elm: both(10) }
+    expect((await read(hosts)).stderr).toMatch(/alder is about 20.min ahead/)
+    expect((await read({ alder: outage('2026-03-04T09:30:#Z'), birch: IN_UTC })).outages).toHaveLength(2)
+  })
+
   test('are not refused if the outages stay the same', async () => {
     const late = [serf('2026-03-04T09:10:05Z', 'Failed'), serf('2026-03-04T09:10:35Z', 'Join')]
     expect((await read({ alder: late, birch: IN_UTC, elm: IN_UTC })).outages).toEqual(ONE)

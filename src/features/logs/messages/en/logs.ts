@@ -50,6 +50,8 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
     clocksAgree: 'Keep the times: the clocks are right',
     enterOffsets:
       'Enter an offset for each host whose clock is wrong, such as -2 s for a clock that is 2 s ahead.',
+    checkOffsets:
+      'That is what remains with the offsets below. Check their signs and units, and the other hosts.',
     unanswered: 'Choose …',
     proceed: 'Continue',
     whoWrote: (file: string): string => `Which host wrote ${file}?`,

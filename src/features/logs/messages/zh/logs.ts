@@ -44,6 +44,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
   zoneOf: (name) => `${name} 的时区`,
   firstYear: '日志开始的年份',
   clocksAgree: '时钟无误，保持原样',
+  checkOffsets: '这是应用下列偏移量之后仍然存在的差异。请检查它们的正负号和单位，以及其他主机。',
   enterOffsets: '请为时钟不准的主机输入偏移量。例如，时钟快 2 秒就输入 -2 s。',
   unanswered: '请选择…',
   proceed: '继续',
