@@ -34,6 +34,7 @@ describe('a paste', () => {
 
   test.each([
     'A server wrote:',
+    'Meanwhile:',
     '### The other machine',
     '--- second server, later ---',
     '\nAnd this is from the leader',

@@ -3,7 +3,7 @@ import { pairsIn, streamOf } from './labels.ts'
 
 const MAX_HEADING_LENGTH = 200
 
-const NOT_A_HOST = String.raw`(?!(?:logs?|output|errors?|warnings?|note|edit|reboot|backtrace|stacktrace|update|config\w*|\S*(?:exception|error))\b(?![.-]\w))`
+const NOT_A_HOST = String.raw`(?!(?:logs?|output|errors?|warnings?|note|edit|meanwhile|then|before|after(?:wards)?|also|finally|try|reboot|backtrace|stacktrace|update|config\w*|\S*(?:exception|error))\b(?![.-]\w))`
 const HOST = String.raw`\W{0,3}${NOT_A_HOST}(\w[\w.@-]*?(?: \d{1,3})?)(?:\.log)?\W{0,3}`
 const INTRODUCTION =
   '(?:(?:logs?|output)(?:/| (?:of|from|on|for) )|(?:on|from|host|node|server):? (?!\\d+\\W*$))'
