@@ -10,7 +10,7 @@ import { longestFew, longestOf, type Row, tableOf } from '../findings/outage-row
 import { type Occasion, occasionOf, type PlacedLine, type Quote, quotesAround } from '../findings/quotes.ts'
 import { type Corrections, correctedEvents, type Summary } from '../incident.ts'
 import { redisHostNames } from '../members/identify.ts'
-import { unmatchedHosts } from '../members/unmatched.ts'
+import { fewestOutages, unmatchedHosts } from '../members/unmatched.ts'
 import { enLogFindings } from '../messages/en/log-findings.ts'
 import { enLogs } from '../messages/en/logs.ts'
 import { LOG_SYSTEMS, poolName } from '../parsing/systems.ts'
@@ -302,8 +302,10 @@ function outageTableOf(result: Result, describe: Describer): string[] {
   const hiddenRows = rows.length - shown.length
   const ofRows = hiddenRows > 0 ? `, and all those of the ${format.number(hiddenRows)} shortest rows` : ''
   const leftOut = `Left out: ${format.number(hidden)} of them, the shortest of each row${ofRows}. --json lists all.`
+  const fewest = fewestOutages(incident, outages)
+  const count = `${fewest < outages.length ? `${format.number(fewest)} to ` : ''}${format.number(outages.length)}`
   return [
-    `Outages:  ${format.number(outages.length)}${isSummary ? ', summarised by member, longest first' : ''} (times ${incident.unzoned ? 'as logged' : 'in UTC'})`,
+    `Outages:  ${count}${isSummary ? ', summarised by member, longest first' : ''} (times ${incident.unzoned ? 'as logged' : 'in UTC'})`,
     ...[...lines, ...(hidden > 0 ? [leftOut] : [])].map((line) => `  ${line}`),
   ]
 }

@@ -1,5 +1,7 @@
-/** Works out how few members an incident may have, since an unidentified host may be a member that is already counted. */
+/** Works out how few members and outages an incident may have, since an unidentified host may be a member that is already counted. */
 import type { Incident } from '../../../sim/trace/incident.ts'
+import { PROBE_LAG_MS } from '../findings/accusations.ts'
+import type { Outage } from '../findings/outages.ts'
 
 export interface Unmatched {
   /** Hosts with a label, such as a container's, that may stand for a member which the lines name otherwise. */
@@ -28,4 +30,20 @@ export function unmatchedHosts({ members, events }: Incident): Unmatched {
   // A file without a name may also be a second file of a host.
   const doubles = Math.min(labels.length, silent.length) + mayBeAmong('unnamed', named).length
   return { labels, fewestMembers: members.length - doubles }
+}
+
+/** An unidentified host that refutes an accusation may be the member that is accused just then. */
+export function fewestOutages({ members }: Incident, outages: readonly Outage[]): number {
+  const isOpen = ({ member }: Outage): boolean =>
+    Boolean(members[member]?.unnamed || members[member]?.labelled)
+  const waiting = outages.filter((outage) => !isOpen(outage) && outage.worst !== 'left').reverse()
+  let current: Outage[] = []
+  const doubles = outages.filter(isOpen).filter(({ startMs: atMs, reporters }) => {
+    while ((waiting.at(-1)?.startMs ?? Infinity) <= atMs + PROBE_LAG_MS) current.push(waiting.pop() as Outage)
+    current = current.filter(
+      ({ startMs, lastMs, durationMs = lastMs - startMs }) => atMs <= startMs + durationMs + PROBE_LAG_MS,
+    )
+    return current.some(({ member }) => !reporters.includes(member))
+  })
+  return outages.length - doubles.length
 }

@@ -1,4 +1,5 @@
 /** The table of outages. A row moves the replay to its outage, or opens if it has several. */
+
 import { useMemo, useState } from 'react'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -6,6 +7,7 @@ import type { Describer } from '../describe.ts'
 import { type Row, tableOf } from '../findings/outage-rows.ts'
 import type { Outage } from '../findings/outages.ts'
 import { occasionOf } from '../findings/quotes.ts'
+import { fewestOutages } from '../members/unmatched.ts'
 import { hypothesisFor } from '../scenario.ts'
 import { OtherLines } from './quoted-lines.tsx'
 import { type ReplayProps, useReplay } from './replay/use-replay.ts'
@@ -21,9 +23,11 @@ interface Props extends ReplayProps {
 export function OutageTable({ outages, ...props }: Props & { readonly outages: readonly Outage[] }) {
   const { outages: words } = useMessages().logs
   const { rows, isSummary } = useMemo(() => tableOf(outages, PAGE), [outages])
+  const { incident } = props.replay
+  const fewest = useMemo(() => fewestOutages(incident, outages), [incident, outages])
   return (
     <section aria-label={words.heading}>
-      <h2>{words.count(outages.length)}</h2>
+      <h2>{words.count(fewest, outages.length)}</h2>
       {isSummary && <p className="hint">{words.summarised}</p>}
       {rows.length > 0 && (
         <table className="outage-table">

@@ -183,6 +183,17 @@ test.each([
   expect((await reportOf(`${WEB7_AWAY}web7:\n${before}${remark}\n${after}`)).outages).toHaveLength(outages)
 })
 
+test.each([
+  ['08:00:29', 'srv1', '1 to 2'],
+  ['08:05:00', 'srv1', '2'],
+  ['08:00:29', 'web7', '2'],
+])('an unknown host’s refutation at %s, of %s, gives %s outages', async (time, accuser, count) => {
+  const refutation = consul(time, `memberlist: Refuting a suspect message (from: ${accuser})`)
+  expect(await textOf(`${WEB7_AWAY}\nand on another machine:\n${refutation}`)).toContain(
+    `Outages:  ${count} (`,
+  )
+})
+
 const cassandra = (clock, message) =>
   `INFO  [GossipStage:1] 2025-06-03 ${clock},000 Gossiper.java:1 - ${message}\n`
 

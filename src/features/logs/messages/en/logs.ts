@@ -81,7 +81,10 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
     add: 'Add more logs …',
     outages: {
       heading: 'Outages',
-      count: (outages: number): string => (outages > 0 ? count(outages, 'outage') : 'No outages'),
+      count: (fewest: number, outages: number): string =>
+        outages > 0
+          ? `${fewest < outages ? `${number(fewest)} to ` : ''}${count(outages, 'outage')}`
+          : 'No outages',
       summarised: 'Summarised by member, longest first. Open a row to list its outages.',
       member: 'Member',
       began: 'Began',

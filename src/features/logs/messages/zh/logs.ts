@@ -73,7 +73,10 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
   add: '添加更多日志…',
   outages: {
     heading: '中断',
-    count: (outages) => (outages > 0 ? `${number(outages)} 次中断` : '没有中断'),
+    count: (fewest, outages) =>
+      outages > 0
+        ? `${fewest < outages ? `${number(fewest)} 至 ` : ''}${number(outages)} 次中断`
+        : '没有中断',
     summarised: '已按成员汇总，最长的在前。展开一行可查看其中的每次中断。',
     member: '成员',
     began: '开始时间',
