@@ -167,6 +167,7 @@ test.each(['etc.', 'hvs.CAESIJx7Kq'])(
   async (below) => {
     const lines = [at(1, 'agent: Synced'), at(9, 'serf: EventMemberReap: web-3'), below]
     expect(await eventsIn(lines.join('\n'))).toEqual({ code: 'wrapped-name', file: 'a.log', line: 2 })
+    expect(await eventsIn(lines.toSpliced(2, 0, '').join('\n'))).toMatchObject([{ subject: 'web-3' }])
   },
 )
 

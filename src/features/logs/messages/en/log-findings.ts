@@ -306,7 +306,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         'cut-line': (file: string, line: number) =>
           `Line ${line} of ${file} seems to be about membership, but a pager has cut it off. Save the log again without one, as journalctl --no-pager does.`,
         'wrapped-name': (file: string, line: number) =>
-          `A line break cuts a member’s name in two in the entry at line ${line} of ${file}, or breaks a JSON string there. Save the log to a file instead of copying it from a terminal, or join its lines.`,
+          `A line break seems to cut a member’s name or a JSON string in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
         'nested-records': (file: string, line: number, filter: string) =>
           `The JSON at line ${line} of ${file} holds several records. Put each on a line of its own, for example with jq -c '${filter}'.`,
         'not-text': (file: string) => `${file} is not text. Export a binary journal with journalctl first.`,
