@@ -194,7 +194,7 @@ export function describeInversion(
 /** Says what is open, and where. The page and the command each add their own way to answer. */
 export function describeDoubt(doubt: TimeDoubt, { logFindings: { doubts } }: Messages): string {
   const place = `${doubt.line.file}:${doubt.line.number}`
-  if ('gapMs' in doubt) return doubts[doubt.kind](place, doubt.behind.name, doubt.ahead.name, doubt.gapMs)
+  if ('gapMs' in doubt) return doubts[doubt.kind](place, doubt.behind, doubt.ahead, doubt.gapMs)
   if (doubt.kind === 'zone-gap') return doubts.zoneGap(place, doubt.aheadMinutes * 60_000)
   if (doubt.kind === 'skew') return doubts.skew(place, doubt.clocks)
   if (doubt.kind !== 'zone' && doubt.kind !== 'zone-name') return doubts[doubt.kind](place)

@@ -10,12 +10,6 @@ import type { Corrections, Summary } from '../incident.ts'
 import { MAX_SKEW_MS, skewsOf } from './skew.ts'
 import { ZONE_STEP_MS } from './time.ts'
 
-/** The `id` of a host, and what the report calls it. */
-interface Clock {
-  readonly host: string
-  readonly name: string
-}
-
 /** Two clocks seem to be `gapMs` apart, and the logs do not show which of them is wrong. */
 interface Gap {
   /**
@@ -26,15 +20,16 @@ interface Gap {
    * - `twin`: two hosts each log one of two outages that are about equally long.
    */
   readonly kind: 'clock' | 'unanswered' | 'return' | 'late-start' | 'twin'
-  readonly behind: Clock
-  readonly ahead: Clock
+  /** The hosts' names in the report. */
+  readonly behind: string
+  readonly ahead: string
   readonly gapMs: number
 }
 
 /** Some hosts give the same changes later times than the others do, or earlier ones if `aheadMs` is negative. */
 interface Skew {
   readonly kind: 'skew'
-  readonly clocks: readonly (Clock & { readonly aheadMs: number })[]
+  readonly clocks: readonly { readonly name: string; readonly aheadMs: number }[]
 }
 
 export type ClockDoubt = (Gap | Skew) & { readonly line: LogLine }
@@ -70,11 +65,8 @@ export function clockDoubtOf(
   )
 }
 
-function clockOf({ observer }: LoggedEvent, { incident, summary }: Reading): Clock {
-  return {
-    host: summary.hosts.find(({ member }) => member === observer)?.id ?? '',
-    name: incident.members[observer]?.name ?? '',
-  }
+function hostOf({ observer }: LoggedEvent, { incident }: Reading): string {
+  return incident.members[observer]?.name ?? ''
 }
 
 function linesOf({ evidence }: Outage, kind: LoggedEvent['kind'], { incident }: Reading): LoggedEvent[] {
@@ -94,11 +86,9 @@ function skewDoubt(reading: Reading): ClockDoubt | undefined {
   const { incident, summary } = reading
   const skews = skewsOf(incident)
   const clocks = summary.hosts
-    .flatMap(({ id, member }) => {
+    .flatMap(({ member }) => {
       const offsetMs = skews.get(member)
-      return offsetMs
-        ? { host: id, name: incident.members[member]?.name ?? '', member, aheadMs: -offsetMs }
-        : []
+      return offsetMs ? { name: incident.members[member]?.name ?? '', member, aheadMs: -offsetMs } : []
     })
     .sort((a, b) => Math.abs(b.aheadMs) - Math.abs(a.aheadMs))
   const [worst] = clocks
@@ -162,7 +152,7 @@ function inversionDoubt(reading: Reading): ClockDoubt | undefined {
     outages.find(({ evidence }) => evidence.includes(event))
   const open = summary.inversions.slice(0, MAX_INVERSIONS).flatMap(({ effect, cause, earlyMs }) => {
     const [reaction, accusation] = [events[effect], events[cause]] as [LoggedEvent, LoggedEvent]
-    const [behind, ahead] = [clockOf(reaction, reading), clockOf(accusation, reading)]
+    const [behind, ahead] = [hostOf(reaction, reading), hostOf(accusation, reading)]
     // Further apart, the accuser's log more likely just begins later.
     if (earlyMs >= ZONE_STEP_MS || !reaction.line) return []
     const reactsAgain = events.some(
@@ -208,7 +198,7 @@ function unansweredDoubt(reading: Reading): ClockDoubt | undefined {
       const { reporters } = own[index + (before ? -1 : 1)] as Outage
       for (const suspicion of linesOf(outage, 'suspect', reading)) {
         const [earlier, later] = before ? [refutation, suspicion] : [suspicion, refutation]
-        const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
+        const [behind, ahead] = [hostOf(earlier, reading), hostOf(later, reading)]
         const gapMs = later.timeMs - earlier.timeMs
         const { line } = suspicion
         if (!line || gapMs <= PROBE_LAG_MS || gapMs > EPISODE_GAP_MS) continue
@@ -245,7 +235,7 @@ function returnDoubt(reading: Reading): ClockDoubt | undefined {
       // A refutation that is much further away may just have been slow to get through.
       if (gapMs < MIN_GAP_MS || gapMs > MIN_REPEAT_MS) continue
       const [earlier, later] = nearest.timeMs < back.timeMs ? [nearest, back] : [back, nearest]
-      const [behind, ahead] = [clockOf(earlier, reading), clockOf(later, reading)]
+      const [behind, ahead] = [hostOf(earlier, reading), hostOf(later, reading)]
       return { kind: 'return', line: back.line, behind, ahead, gapMs }
     }
   return undefined
@@ -276,7 +266,7 @@ function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
         observer !== member && reporters.includes(observer) && timeMs <= (next?.startMs ?? Infinity),
     )
     if (!seen || seen.timeMs >= startMs) continue
-    const [behind, ahead] = [clockOf(seen, reading), clockOf(start, reading)]
+    const [behind, ahead] = [hostOf(seen, reading), hostOf(start, reading)]
     const gapMs = start.timeMs - seen.timeMs
     if (gapMs <= MAX_SKEW_MS) return { kind: 'late-start', line: start.line, behind, ahead, gapMs }
   }
@@ -303,8 +293,8 @@ function twinDoubt(reading: Reading): ClockDoubt | undefined {
       return {
         kind: 'twin',
         line: second.line,
-        behind: clockOf(first, reading),
-        ahead: clockOf(second, reading),
+        behind: hostOf(first, reading),
+        ahead: hostOf(second, reading),
         gapMs,
       }
     }
