@@ -10,7 +10,7 @@ import { longestFew, longestOf, type Row, tableOf } from '../findings/outage-row
 import { type Occasion, occasionOf, type PlacedLine, type Quote, quotesAround } from '../findings/quotes.ts'
 import { type Corrections, correctedEvents, type Summary } from '../incident.ts'
 import { redisHostNames } from '../members/identify.ts'
-import { fewestOutages, unmatchedHosts } from '../members/unmatched.ts'
+import { possibleDuplicates, unmatchedHosts } from '../members/unmatched.ts'
 import { enLogFindings } from '../messages/en/log-findings.ts'
 import { enLogs } from '../messages/en/logs.ts'
 import { LOG_SYSTEMS, poolName } from '../parsing/systems.ts'
@@ -54,6 +54,7 @@ export function reportOf(result: Result): object {
   const describe = createDescriber(incident, messages)
   const notes = describe.notes(findings)
   const longest = new Set(longestFew(outages, MAX_QUOTED.json))
+  const duplicates = possibleDuplicates(incident, outages)
   const quoted = (occasion?: Occasion): object[] | undefined => {
     const quotes = occasion ? quotesAround(otherLines, incident, occasion) : []
     return quotes.length > 0 ? quotes.map(quoteReport) : undefined
@@ -89,6 +90,7 @@ export function reportOf(result: Result): object {
         ending,
         isPlanned,
         isOngoing,
+        mayBeDuplicate: duplicates.has(outage) || undefined,
         otherLines: longest.has(outage) ? quoted(occasionOf([outage])) : undefined,
       }
     }),
@@ -302,7 +304,7 @@ function outageTableOf(result: Result, describe: Describer): string[] {
   const hiddenRows = rows.length - shown.length
   const ofRows = hiddenRows > 0 ? `, and all those of the ${format.number(hiddenRows)} shortest rows` : ''
   const leftOut = `Left out: ${format.number(hidden)} of them, the shortest of each row${ofRows}. --json lists all.`
-  const fewest = fewestOutages(incident, outages)
+  const fewest = outages.length - possibleDuplicates(incident, outages).size
   const count = `${fewest < outages.length ? `${format.number(fewest)} to ` : ''}${format.number(outages.length)}`
   return [
     `Outages:  ${count}${isSummary ? ', summarised by member, longest first' : ''} (times ${incident.unzoned ? 'as logged' : 'in UTC'})`,

@@ -32,8 +32,8 @@ export function unmatchedHosts({ members, events }: Incident): Unmatched {
   return { labels, fewestMembers: members.length - doubles }
 }
 
-/** An unidentified host that refutes an accusation may be the member that is accused just then. */
-export function fewestOutages({ members }: Incident, outages: readonly Outage[]): number {
+/** Returns the outages that may be counted twice: an unidentified host that refutes may be the member accused just then. */
+export function possibleDuplicates({ members }: Incident, outages: readonly Outage[]): ReadonlySet<Outage> {
   const isOpen = ({ member }: Outage): boolean =>
     Boolean(members[member]?.unnamed || members[member]?.labelled)
   const waiting = outages.filter((outage) => !isOpen(outage) && outage.worst !== 'left').reverse()
@@ -45,5 +45,5 @@ export function fewestOutages({ members }: Incident, outages: readonly Outage[])
     )
     return current.some(({ member }) => !reporters.includes(member))
   })
-  return outages.length - doubles.length
+  return new Set(doubles)
 }

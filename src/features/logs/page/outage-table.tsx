@@ -7,7 +7,7 @@ import type { Describer } from '../describe.ts'
 import { type Row, tableOf } from '../findings/outage-rows.ts'
 import type { Outage } from '../findings/outages.ts'
 import { occasionOf } from '../findings/quotes.ts'
-import { fewestOutages } from '../members/unmatched.ts'
+import { possibleDuplicates } from '../members/unmatched.ts'
 import { hypothesisFor } from '../scenario.ts'
 import { OtherLines } from './quoted-lines.tsx'
 import { type ReplayProps, useReplay } from './replay/use-replay.ts'
@@ -24,7 +24,10 @@ export function OutageTable({ outages, ...props }: Props & { readonly outages: r
   const { outages: words } = useMessages().logs
   const { rows, isSummary } = useMemo(() => tableOf(outages, PAGE), [outages])
   const { incident } = props.replay
-  const fewest = useMemo(() => fewestOutages(incident, outages), [incident, outages])
+  const fewest = useMemo(
+    () => outages.length - possibleDuplicates(incident, outages).size,
+    [incident, outages],
+  )
   return (
     <section aria-label={words.heading}>
       <h2>{words.count(fewest, outages.length)}</h2>

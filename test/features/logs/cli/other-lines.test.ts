@@ -189,9 +189,10 @@ test.each([
   ['08:00:29', 'web7', '2'],
 ])('an unknown host’s refutation at %s, of %s, gives %s outages', async (time, accuser, count) => {
   const refutation = consul(time, `memberlist: Refuting a suspect message (from: ${accuser})`)
-  expect(await textOf(`${WEB7_AWAY}\nand on another machine:\n${refutation}`)).toContain(
-    `Outages:  ${count} (`,
-  )
+  const log = `${WEB7_AWAY}\nand on another machine:\n${refutation}`
+  expect(await textOf(log)).toContain(`Outages:  ${count} (`)
+  const marks = (await reportOf(log)).outages.map(({ mayBeDuplicate }) => mayBeDuplicate)
+  expect(marks).toEqual([undefined, count === '1 to 2' ? true : undefined])
 })
 
 const cassandra = (clock, message) =>
