@@ -61,7 +61,7 @@ const RESTART_LAG_MS = 10_000
 /** Cassandra logs a member as down just before it logs why. */
 const STOP_LAG_MS = 1000
 
-const isRecovery = ({ kind }: Indexed): boolean => kind === 'live' || kind === 'started'
+export const isRecovery = ({ kind }: Pick<Indexed, 'kind'>): boolean => kind === 'live' || kind === 'started'
 
 /** Returns the outages in order of their start. */
 export function outagesOf(incident: Incident, events: readonly Indexed[] = indexEvents(incident)): Outage[] {

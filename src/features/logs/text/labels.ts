@@ -48,10 +48,13 @@ export function streamOf(pairs: readonly Pair[]): string | undefined {
   return `{${[...found].map(([name, value]) => `${name}="${value}"`).join(',')}}`
 }
 
+/** Rotated files, such as consul.log.1, consul-1741000000.log and app.2026-03-04.log, have the same writer. */
+export const withoutRotation = (file: string): string =>
+  file.replace(/(?:-\d{10,19}|[.-]\d{4}-\d\d-\d\d(?:\.\d+)?)?\.log(?:[.-]\d[\w.-]*|\.gz)?$/, '')
+
 function writerIn(name: LabelName, written: string): string {
   const value = written.slice(0, 253).replace(/^\/|["\\]/g, '')
-  // Rotated files, such as consul.log.1 and consul-1741000000.log, have the same writer.
-  if (name === 'filename') return value.replace(/(?:-\d{10,19})?\.log(?:[.-]\d[\w.-]*)?$/, '')
+  if (name === 'filename') return withoutRotation(value)
   // Grafana Alloy writes NAMESPACE/POD:CONTAINER.
   const pod = /^[\w-]+\/([\w.-]+):/.exec(value)?.[1]
   // The port of HOST:PORT is dropped, except on loopback, where only the port tells the writers apart.

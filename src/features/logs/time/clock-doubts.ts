@@ -5,10 +5,10 @@
 import { groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent, LogLine } from '../../../sim/trace/incident.ts'
 import { EPISODE_GAP_MS, MIN_REPEAT_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
-import { hasKnownLength, lengthOf, type Outage, outagesOf } from '../findings/outages.ts'
+import { hasKnownLength, isRecovery, lengthOf, type Outage, outagesOf } from '../findings/outages.ts'
 import type { Corrections, Summary } from '../incident.ts'
-import { MAX_SKEW_MS, skewsOf } from './skew.ts'
-import { ZONE_STEP_MS } from './time.ts'
+import { sharedClocks } from './shared-clocks.ts'
+import { MAX_SKEW_MS, skewsOf, spreadsVerdicts } from './skew.ts'
 
 /** Two clocks seem to be `gapMs` apart, and the logs do not show which of them is wrong. */
 interface Gap {
@@ -17,9 +17,9 @@ interface Gap {
    * - `unanswered`: a suspicion without an outcome is far from the nearest refutation.
    * - `return`: a member comes back seconds away from the nearest refutation.
    * - `late-start`: a member starts long after a peer has logged its join.
-   * - `twin`: two hosts each log one of two outages that are about equally long.
+   * - `unshared`: two hosts each log one of a member's outages, and nothing shows that their clocks agree.
    */
-  readonly kind: 'clock' | 'unanswered' | 'return' | 'late-start' | 'twin'
+  readonly kind: 'clock' | 'unanswered' | 'return' | 'late-start' | 'unshared'
   /** The hosts' names in the report. */
   readonly behind: string
   readonly ahead: string
@@ -41,6 +41,8 @@ export interface Reading {
   readonly outages: readonly Outage[]
 }
 
+type Clocks = ReturnType<typeof sharedClocks>
+
 /** Bounds the work. The largest inversions come first. */
 const MAX_INVERSIONS = 50
 /** A smaller difference between clocks is not worth a question. Many logs do not even show it. */
@@ -55,13 +57,14 @@ export function clockDoubtOf(
   const isSettled =
     [...offsetsMs.values()].includes(0) || reading.summary.hosts.every(({ id }) => offsetsMs.has(id))
   if (isSettled) return undefined
+  const clocks = sharedClocks(reading.incident, reading.outages)
   return (
     skewDoubt(reading) ??
-    inversionDoubt(reading) ??
+    inversionDoubt(reading, clocks) ??
     unansweredDoubt(reading) ??
     lateStartDoubt(reading) ??
     returnDoubt(reading) ??
-    twinDoubt(reading)
+    unsharedDoubt(reading, clocks)
   )
 }
 
@@ -145,7 +148,7 @@ function differ(outages: readonly Outage[], others: readonly Outage[] = []): boo
  * A reaction that is logged before its accusation is the clearest sign. It is let pass only if it is slight, or if
  * there is a single outage and correcting either clock leaves it as it is.
  */
-function inversionDoubt(reading: Reading): ClockDoubt | undefined {
+function inversionDoubt(reading: Reading, clocks: Clocks): ClockDoubt | undefined {
   const { incident, summary, outages } = reading
   const { events } = incident
   const outageOf = (event: number): Outage | undefined =>
@@ -153,8 +156,10 @@ function inversionDoubt(reading: Reading): ClockDoubt | undefined {
   const open = summary.inversions.slice(0, MAX_INVERSIONS).flatMap(({ effect, cause, earlyMs }) => {
     const [reaction, accusation] = [events[effect], events[cause]] as [LoggedEvent, LoggedEvent]
     const [behind, ahead] = [hostOf(reaction, reading), hostOf(accusation, reading)]
-    // Further apart, the accuser's log more likely just begins later.
-    if (earlyMs >= ZONE_STEP_MS || !reaction.line) return []
+    // If another outage rules out so large an error, the accuser's log just begins later.
+    const isRuledOut =
+      earlyMs > EPISODE_GAP_MS && clocks.get(reaction.observer) === clocks.get(accusation.observer)
+    if (isRuledOut || !reaction.line) return []
     const reactsAgain = events.some(
       ({ observer, subject, accuser, timeMs }, index) =>
         index > cause &&
@@ -274,38 +279,31 @@ function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
 }
 
 /**
- * Every host notices an outage of more than a few seconds, even where each reaches its own verdict, as in Cassandra. So
- * two of about the same length that no host logs both of may be one outage on two clocks.
+ * A clock that is far off turns one outage into two, each in the logs of other hosts. So a member's outages count as
+ * separate only if something shows that those hosts' clocks agree.
  */
-function twinDoubt(reading: Reading): ClockDoubt | undefined {
-  const eventAt = (index = -1): LoggedEvent => reading.incident.events[index] as LoggedEvent
-  for (const own of groupBy(reading.outages.filter(hasKnownLength), ({ member }) => member).values())
+function unsharedDoubt(reading: Reading, clocks: Clocks): ClockDoubt | undefined {
+  const { events } = reading.incident
+  // A host that starts logs a join for every member, which may fall into any outage.
+  const failuresIn = ({ evidence }: Outage): LoggedEvent[] =>
+    evidence.map((index) => events[index] as LoggedEvent).filter((event) => !isRecovery(event))
+  for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, later] of own.entries()) {
       const earlier = own[index - 1]
-      if (!earlier || earlier.reporters.some((one) => later.reporters.includes(one))) continue
-      const [firstMs, secondMs] = [lengthOf(earlier), lengthOf(later)]
-      if (Math.min(firstMs, secondMs) < MIN_REPEAT_MS || Math.abs(firstMs - secondMs) > MIN_REPEAT_MS)
-        continue
-      const [first, second] = [eventAt(earlier.evidence[0]), eventAt(later.evidence[0])]
-      const gapMs = later.startMs - earlier.startMs
-      if (!second.line || gapMs > MAX_SKEW_MS || agreeOnAnOutage(first.observer, second.observer, reading))
-        continue
-      return {
-        kind: 'twin',
-        line: second.line,
-        behind: hostOf(first, reading),
-        ahead: hostOf(second, reading),
-        gapMs,
-      }
+      if (!earlier || later.startMs < earlier.startMs + (earlier.durationMs ?? 0)) continue
+      if (mayBeLocal(earlier, reading.incident) && mayBeLocal(later, reading.incident)) continue
+      const [before, after] = [failuresIn(earlier), failuresIn(later)]
+      const known = new Set(before.map(({ observer }) => clocks.get(observer)))
+      const [[first], [second]] = [before, after]
+      if (!first || !second?.line || after.some(({ observer }) => known.has(clocks.get(observer)))) continue
+      const [behind, ahead] = [hostOf(first, reading), hostOf(second, reading)]
+      return { kind: 'unshared', line: second.line, behind, ahead, gapMs: second.timeMs - first.timeMs }
     }
   return undefined
 }
 
-/** Whether two hosts first log some outage at nearly the same time. */
-function agreeOnAnOutage(one: number, other: number, { incident: { events }, outages }: Reading): boolean {
-  return outages.some(({ evidence }) => {
-    const firstMs = (observer: number): number =>
-      events[evidence.find((index) => events[index]?.observer === observer) ?? -1]?.timeMs ?? NaN
-    return Math.abs(firstMs(one) - firstMs(other)) <= MIN_REPEAT_MS
-  })
+/** One host alone may suspect a member. Where verdicts do not spread, it may also lose one for a few seconds. */
+function mayBeLocal(outage: Outage, { system }: Incident): boolean {
+  if (outage.worst === 'suspect') return !outage.hasRefuted
+  return !spreadsVerdicts(system) && hasKnownLength(outage) && lengthOf(outage) < MIN_REPEAT_MS
 }

@@ -38,10 +38,12 @@ interface Known {
 
 const keyOf = (member: number, isBack: boolean): number => 2 * member + Number(isBack)
 
+export const spreadsVerdicts = (system: Incident['system']): boolean =>
+  ['memberlist', 'redis'].includes(LOG_SYSTEMS[system].family)
+
 /** Returns what to add to the times of each observer whose clock seems to differ from the median one. */
 export function skewsOf({ system, members, events }: Incident): Map<number, number> {
-  const { family } = LOG_SYSTEMS[system]
-  if (family !== 'memberlist' && family !== 'redis') return new Map()
+  if (!spreadsVerdicts(system)) return new Map()
   const hosts = [...groupBy(events, ({ observer }) => observer)]
     .filter(([observer]) => !members[observer]?.merged)
     .map(([observer, own]) => ({ observer, changes: changesIn(own) }))

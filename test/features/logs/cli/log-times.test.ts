@@ -28,6 +28,16 @@ async function read(hosts: Record<string, string[]>, ...flags: string[]) {
   return { report, stderr, outages: report?.outages.map(({ start, durationMs }) => [start, durationMs]) }
 }
 
+const UNSHARED = /logs an outage .* no other outage shows that their clocks agree/
+
+/** Counts cedar's outages, after an earlier outage of oak has shown that all clocks agree. */
+async function countWithRightClocks(hosts: Record<string, string[]>) {
+  const shared = outage('2026-03-04T07:00:#Z', 'oak').map((line) => line.replace('10.0.0.3', '10.0.0.9'))
+  const withShared = Object.entries(hosts).map(([host, lines]) => [host, [...shared, ...lines]])
+  const { report } = await read(Object.fromEntries(withShared))
+  return report?.outages.filter(({ member }) => member === 'cedar').length
+}
+
 describe('a host in an option', () => {
   const local = outage('2026/03/04 14:55:#')
   const birch = [serf('2026/03/04 14:50:00', 'Join', 'birch'), ...local]
@@ -117,18 +127,20 @@ describe('zones', () => {
     expect((await read({ alder: outage(time), birch: IN_UTC }, '--offset=alder=-8h')).outages).toEqual(ONE)
   })
 
-  test('a large offset for one host raises no question about the others', async () => {
+  test('a large offset for one host raises no question about the others’ zones', async () => {
     const alder = outage('2026/03/04 09:10:#')
-    expect((await read({ alder, birch: alder }, '--offset=birch=1h')).outages).toHaveLength(2)
+    const hosts = { alder, birch: alder }
+    expect((await read(hosts, '--offset=birch=1h')).stderr).toMatch(UNSHARED)
+    expect((await read(hosts, '--offset=birch=1h', '--offset=alder=0s')).outages).toHaveLength(2)
   })
 
-  test('hosts without zones are refused only if they log one outage a zone apart, and are named together', async () => {
+  test('hosts without zones are asked for one only if they log one outage a zone apart, and are named together', async () => {
     const [alder, local] = [outage('2026/03/04 09:10:#'), outage('2026/03/04 17:10:#')]
     expect((await read({ alder, birch: local, elm: local })).stderr).toContain(
       '--offset birch=-8h --offset elm=-8h',
     )
     expect((await read({ alder, birch: local }, '--zone=birch=+8')).outages).toEqual(ONE)
-    expect((await read({ alder, birch: outage('2026/03/04 17:22:#') })).outages).toHaveLength(2)
+    expect((await read({ alder, birch: outage('2026/03/04 17:22:#') })).stderr).toMatch(UNSHARED)
     const both = [...alder, ...local]
     expect((await read({ alder: both, birch: both })).outages).toHaveLength(2)
   })
@@ -231,7 +243,9 @@ test('a clock that splits an outage in two is refused, until an offset says whet
     expect((await read(hosts, `--offset=cedar=${offset}`)).outages).toEqual(ONE)
   expect((await read(hosts, '--offset=cedar=0s')).outages).toHaveLength(2)
   expect((await read({ ...hosts, cedar: ['09:09:00', '09:10:29'].map(refuting) })).outages).toHaveLength(2)
-  expect((await read({ ...hosts, cedar: [refuting('08:03:00')] })).outages).toHaveLength(2)
+  const early = { ...hosts, cedar: [refuting('08:03:00')] }
+  expect((await read(early)).stderr).toMatch(/cedar reacts to an accusation 1.h 7.min before alder/)
+  expect(await countWithRightClocks(early)).toBe(2)
 })
 
 test('the wrong clock may be the accuser’s', async () => {
@@ -294,7 +308,7 @@ describe('a suspicion without an outcome, near one that was refuted', () => {
     ['its host’s earlier one is the refuted one', { alder: [...refuted.alder, suspect('09:11:00')] }],
     ['it is minutes later', { birch: [suspect('09:13:00')] }],
   ])('is a second outage if %s', async (_, hosts) => {
-    expect((await read({ ...refuted, ...hosts })).outages).toHaveLength(2)
+    expect(await countWithRightClocks({ ...refuted, ...hosts })).toBe(2)
   })
 })
 
@@ -356,7 +370,7 @@ describe('the evidence of a wrong clock', () => {
       ['the member’s log ends before it', { birch: late, cedar: refuted.cedar.slice(0, 1) }],
       ['the refutation is long past', { birch: [at('09:10:30', 'Failed'), at('09:10:31', 'Join')] }],
     ])('unless %s', async (_, hosts) => {
-      expect((await read({ ...refuted, ...hosts })).outages).toHaveLength(2)
+      expect(await countWithRightClocks({ ...refuted, ...hosts })).toBe(2)
     })
   })
 
@@ -378,7 +392,7 @@ describe('the evidence of a wrong clock', () => {
     expect((await read(hosts('09:10:00.990'))).outages).toHaveLength(2)
   })
 
-  describe('may be two outages of about the same length in Cassandra', () => {
+  describe('may be two outages in Cassandra that no host logs both of', () => {
     const gossiper = (time, state) =>
       `INFO  [GossipStage:1] 2026-03-04 ${time},000 Gossiper.java:1120 - InetAddress /10.0.0.3:7000 is now ${state}`
     const down = (from, to) => [gossiper(from, 'DOWN'), gossiper(to, 'UP')]
@@ -391,6 +405,28 @@ describe('the evidence of a wrong clock', () => {
       expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
     })
 
+    test.each([
+      ['their lengths differ', down('09:11:00', '09:12:00')],
+      ['they are hours apart', down('15:21:00', '15:21:30')],
+    ])('even if %s', async (_, birch) => expect((await read({ alder, birch })).stderr).toMatch(UNSHARED))
+
+    test('unless they are in one host’s rotated files', async () => {
+      const folder = mkdtempSync(join(tmpdir(), 'logs-'))
+      onTestFinished(() => rmSync(folder, { recursive: true }))
+      writeFileSync(join(folder, 'system.log.1'), alder.join('\n'))
+      writeFileSync(join(folder, 'system.2026-03-04.0.log'), down('12:15:00', '12:15:30').join('\n'))
+      writeFileSync(join(folder, 'system.log'), down('15:21:00', '15:21:30').join('\n'))
+      expect((await cli(['logs', folder])).stdout).toMatch(/Outages: +3 /)
+    })
+
+    test('unless a third host links the two clocks', async () => {
+      const [first, second] = [down('09:30:00', '09:31:00'), down('09:40:00', '09:41:00')]
+      const birch = [...down('09:15:00', '09:15:30'), ...second]
+      expect(
+        (await read({ alder: [...alder, ...first], birch, elm: [...first, ...second] })).outages,
+      ).toHaveLength(4)
+    })
+
     test('unless another outage shows that the clocks agree', async () => {
       const shared = down('09:30:00', '09:31:00')
       const hosts = { alder: [...alder, ...shared], birch: [...down('09:15:00', '09:15:30'), ...shared] }
@@ -399,8 +435,6 @@ describe('the evidence of a wrong clock', () => {
 
     test.each([
       ['a host logs both', { alder, birch: [...alder, ...down('09:11:06', '09:11:30')] }],
-      ['their lengths differ', { alder, birch: down('09:11:00', '09:12:00') }],
-      ['they are far apart', { alder, birch: down('09:21:00', '09:21:30') }],
       [
         'they are too short for every host to notice',
         { alder: down('09:10:00', '09:10:02'), birch: down('09:11:00', '09:11:02') },
@@ -421,6 +455,12 @@ describe('with right clocks', () => {
     const alder = [suspect('09:10:00'), at('09:10:24', 'Failed'), at('09:10:30', 'Join')]
     const birch = [at('09:09:40', 'Join', 'birch'), at('09:10:19', 'Join')]
     expect((await read({ alder, birch })).outages).toEqual(ONE)
+  })
+
+  test('suspicions that hosts raise alone, hours apart, need no question', async () => {
+    expect((await read({ alder: [suspect('09:10:00')], birch: [suspect('13:22:00')] })).outages).toHaveLength(
+      2,
+    )
   })
 
   test('a suspicion just after a second refutation is no further outage', async () => {
@@ -477,14 +517,16 @@ describe('hosts that log the same changes at different times', () => {
     expect(stderr).toMatch(/alder is about .* ahead.*other clocks are right, add --offset birch=0s/)
   })
 
-  test('are refused even 20 minutes apart, if they share more than one outage', async () => {
+  test('are refused even 20 minutes apart', async () => {
     const both = (minute) => [
       ...outage(`2026-03-04T09:${minute}:#Z`),
       serf(`2026-03-04T09:${minute}:40Z`, 'Failed', 'fir'),
     ]
     const hosts = { alder: both(30), birch: both(10), elm: both(10) }
     expect((await read(hosts)).stderr).toMatch(/alder is about 20.min ahead/)
-    expect((await read({ alder: outage('2026-03-04T09:30:#Z'), birch: IN_UTC })).outages).toHaveLength(2)
+    const single = { alder: outage('2026-03-04T09:30:#Z'), birch: IN_UTC }
+    expect((await read(single)).stderr).toMatch(/alder\.log:2, alder logs an outage 20.min after birch/)
+    expect((await read(single, '--offset=alder=-20m')).outages).toEqual(ONE)
   })
 
   test('are not refused if the outages stay the same', async () => {
@@ -500,9 +542,10 @@ describe('hosts that log the same changes at different times', () => {
     expect(stderr).toMatch(/alder is about 3.s ahead/)
   })
 
-  test('have two outages if their lengths differ, or if a host logs both', async () => {
+  test('have two outages if their clocks are known to agree, or if a host logs both', async () => {
     const shorter = [ahead[0], serf('2026-03-04T09:11:10Z', 'Join')]
-    expect((await read({ alder: shorter, birch: IN_UTC })).outages).toHaveLength(2)
+    expect((await read({ alder: shorter, birch: IN_UTC })).stderr).toMatch(UNSHARED)
+    expect(await countWithRightClocks({ alder: shorter, birch: IN_UTC })).toBe(2)
     expect((await read({ alder: ahead, birch: [...IN_UTC, ...ahead] })).outages).toHaveLength(2)
   })
 })

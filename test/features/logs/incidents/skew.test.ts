@@ -1,4 +1,4 @@
-/** Gives each host of the known incidents a wrong clock, and counts how often the number of outages is wrong. */
+/** Gives the hosts of the known incidents wrong clocks, and counts how often the number of outages is wrong. */
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { outagesOf } from '../../../../src/features/logs/findings/outages.ts'
@@ -11,10 +11,21 @@ import { CAUSES, CONSECUTIVE, type HostLogs, recordedIncidents, timeOf } from '.
 import { simulatedIncidents } from './simulate.ts'
 
 const TRIALS = 3
+/** Which hosts have a wrong clock, and the largest error in seconds. */
+const ROWS = [
+  ['Every host', 0],
+  ['Every host', 2],
+  ['Every host', 10],
+  ['Every host', 45],
+  ['Every host', 1800],
+  ['One host', 45],
+  ['One host', 300],
+  ['One host', 10_800],
+] as const
 
-function withSkew(logs: HostLogs, nextSeconds: () => number): HostLogs {
-  const shifted = Object.entries(logs).map(([host, lines]) => {
-    const skewMs = 1000 * nextSeconds()
+function withSkew(logs: HostLogs, secondsOf: (host: number) => number): HostLogs {
+  const shifted = Object.entries(logs).map(([host, lines], index) => {
+    const skewMs = 1000 * secondsOf(index)
     const clockOf = (line) => new Date(timeOf(line) + skewMs).toISOString().slice(11, 19)
     return [host, lines.map((line) => line.replace(/(?<= )\d\d:\d\d:\d\d(?=[. ])/, () => clockOf(line)))]
   })
@@ -47,13 +58,14 @@ slowTest(
       ...simulatedIncidents(CONSECUTIVE),
     ]
     const rows = []
-    for (const seconds of [0, 2, 10, 45]) {
+    for (const [hosts, seconds] of ROWS) {
       const results = []
       for (const { logs } of incidents) {
         const truth = await countIn(logs)
         for (let trial = 0; trial < TRIALS; trial++) {
+          const odd = hosts === 'One host' ? Math.floor(random() * Object.keys(logs).length) : undefined
           const { count, isAsked, inversions } = await countIn(
-            withSkew(logs, () => Math.round((2 * random() - 1) * seconds)),
+            withSkew(logs, (host) => ((odd ?? host) === host ? Math.round((2 * random() - 1) * seconds) : 0)),
           )
           results.push({ isAsked, isWrong: count !== truth.count, inversions })
         }
@@ -62,11 +74,11 @@ slowTest(
       const missed = results.filter(({ isAsked, isWrong }) => isWrong && !isAsked)
       // A note about a wrong clock is no substitute for the question.
       expect(missed.flatMap(({ inversions }) => inversions)).toEqual([])
-      const cells = [`${seconds} s`, results.length, asked.length, missed.length]
+      const cells = [hosts, `${seconds.toLocaleString('en')} s`, results.length, asked.length, missed.length]
       rows.push(`| ${cells.join(' | ')} |`)
     }
     const manual = readFileSync(new URL('../../../../docs/logs.md', import.meta.url), 'utf8')
-    expect(manual.match(/^\| \d+ s \|.*\|/gm)).toEqual(rows)
+    expect(manual.match(/^\| \w+ host \|.*\|/gm)).toEqual(rows)
   },
-  180_000,
+  360_000,
 )
