@@ -102,8 +102,10 @@ export function parseYaml(text: string): Parsed {
     return key.type === 'QUOTE_DOUBLE' ? quoteIfNeeded(String(key.source)) : String(key.source)
   }
   let visited = 0
+  const isOverLimit = (depth: number): boolean =>
+    depth > MAX_DEPTH || ++visited > Math.max(MAX_NODES, text.length)
   const walk = (node: unknown, position: Position, depth: number): void => {
-    if (depth > MAX_DEPTH || ++visited > Math.max(MAX_NODES, text.length)) return
+    if (isOverLimit(depth)) return
     if (isAlias(node)) walk(anchors.get(node.source), position, depth + 1)
     if (!isScalar(node) && !isMap(node) && !isSeq(node)) return
     if (node.anchor) anchors.set(node.anchor, node)
@@ -128,16 +130,27 @@ export function parseYaml(text: string): Parsed {
     if (isSeq(node))
       for (const item of node.items)
         walk(item, { path, keys: [], document, within: entry.path || undefined }, depth + 1)
-    else {
-      const own = new Set(node.items.map(({ key }) => withoutQuotes(join(path, nameOf(key)))))
-      for (const { key, value } of node.items) {
-        const [name, start] = [nameOf(key), entries.length]
-        const isMerge = withoutQuotes(name) === '<<'
-        const child = { ...position, path: join(path, name), keys: [...keys, withoutQuotes(name)] }
-        walk(value, isMerge ? position : child, depth + 1)
-        // A mapping's own keys win over merged ones, wherever they stand.
-        if (isMerge) for (const one of entries.splice(start)) if (!own.has(one.path)) entries.push(one)
-      }
+    else walkKeys(node, position, depth, new Set())
+  }
+  /** A mapping's own keys replace merged ones whole, wherever they stand, and an earlier merge wins over a later one. */
+  const walkKeys = (node: unknown, position: Position, depth: number, taken: Set<string>): void => {
+    if (isOverLimit(depth)) return
+    if (isAlias(node)) walkKeys(anchors.get(node.source), position, depth + 1, taken)
+    if (isSeq(node)) for (const item of node.items) walkKeys(item, position, depth + 1, taken)
+    if (!isMap(node)) return
+    if (node.anchor) anchors.set(node.anchor, node)
+    const pairs = node.items
+      .map(({ key, value }) => ({ name: nameOf(key), bare: withoutQuotes(nameOf(key)), value }))
+      .filter(({ bare }) => bare === '<<' || !taken.has(bare))
+    for (const { bare } of pairs) taken.add(bare)
+    for (const { name, bare, value } of pairs) {
+      if (bare === '<<') walkKeys(value, position, depth + 1, taken)
+      else
+        walk(
+          value,
+          { ...position, path: join(position.path, name), keys: [...position.keys, bare] },
+          depth + 1,
+        )
     }
   }
   for (const [document, { contents }] of documents.entries())
