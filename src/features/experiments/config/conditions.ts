@@ -93,8 +93,14 @@ function findFirst(
     const outside = places.filter((place) => !branches.some(({ start, end }) => start < place && place < end))
     if (outside.length === 0) return [{ code: 'conditional', ...at }]
     const reach = reachAt(outside)
+    if (reach === 'always') continue
     if (reach === 'unreadable') return [{ code: 'script', ...at }]
-    if (reach === 'not-always') return [{ code: 'conditional', ...at, isInScript: true }]
+    // A message may name the setting before the command that is meant to set it.
+    const place = outside.find((one) => reachAt([one]) !== 'mentioned')
+    if (place === undefined) return [{ code: 'mentioned', ...at }]
+    const there = { ...at, line: lineAt(text, place) }
+    const isReplaced = reachAt([place]) === 'replaced'
+    return [isReplaced ? { code: 'replaced', ...there } : { code: 'conditional', ...there, isInScript: true }]
   }
   return []
 }

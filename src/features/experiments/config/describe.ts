@@ -29,11 +29,16 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
   switch (error.code) {
     case 'conflict':
       return errors.conflict(error.line, error.otherLine, error.setting.key)
+    case 'some-nodes':
+      return errors.someNodes(error.line, error.otherLine, error.setting.key)
     case 'misspelt':
       return errors.misspelt(error.line, error.name, error.setting.key)
     case 'placeholder':
     case 'unread':
     case 'script':
+    case 'mentioned':
+    case 'replaced':
+    case 'edited':
       return errors[error.code](error.line, error.setting.key)
     case 'conditional':
       return errors[error.isInScript ? 'skipped' : 'conditional'](error.line, error.setting.key)

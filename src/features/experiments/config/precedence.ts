@@ -41,7 +41,7 @@ const isFlag = ({ spelling }: Entry): boolean => /^(-|memberlist\.[a-z-]+$)/.tes
 const isStructured = ({ path }: Entry): boolean => path.includes('structuredConfig.')
 
 /** Whether it is in the system's own file. A directive of redis.conf is a name and a value on a line of their own. */
-function isInFile({ spelling }: Entry): boolean {
+export function isInFile({ spelling }: Entry): boolean {
   if (!spelling) return true
   const { before, name, separator } = spelling
   return /^cluster-/i.test(name) && /(^|\n)[ \t]*$/.test(before) && /^[ \t]+$/.test(separator)
@@ -69,6 +69,14 @@ export function withoutOverridden(written: Written, parts: readonly number[]): r
     const next = entries[index + 1]
     return !next || !isLaterInFile(next, one, written, parts)
   })
+}
+
+/** Returns the entries that give the value in force, even if another with that value overrides them. */
+export function entriesWithValue(written: Written): readonly Entry[] {
+  const { system, setting, entries } = written
+  const numberIn = (entry?: Entry): number | null => parseValue(system, setting, entry?.text.trim() ?? '')
+  const value = numberIn(withoutOverridden(written, []).at(-1))
+  return entries.filter((entry) => numberIn(entry) === value)
 }
 
 /** Reads the value that all of `inForce` give. If there is none, it adds an error. */

@@ -23,9 +23,11 @@ export type ConfigError =
   /** `pool` is the `id` of the only system that it affects. */
   | { readonly code: 'template'; readonly line: number; readonly pool?: string }
   | { readonly code: 'two-clusters'; readonly line: number; readonly otherLine: number }
-  | AtSetting<'bad-value' | 'out-of-range' | 'placeholder' | 'unread' | 'script'>
+  | AtSetting<
+      'bad-value' | 'out-of-range' | 'placeholder' | 'unread' | 'script' | 'mentioned' | 'replaced' | 'edited'
+    >
   | (AtSetting<'conditional'> & { readonly isInScript?: boolean })
-  | (AtSetting<'conflict'> & { readonly otherLine: number })
+  | (AtSetting<'conflict' | 'some-nodes'> & { readonly otherLine: number })
   | (AtSetting<'misspelt'> & { readonly name: string })
 
 /** Explains how the text was read. Whatever would make the advice wrong is an error instead. */

@@ -12,6 +12,7 @@ import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
 import { readGo } from './go.ts'
 import { findMisspelt } from './misspelt.ts'
+import { findNodeWithout } from './nodes.ts'
 import { parseConfig, parseOutline } from './parse.ts'
 import { type FoundSetting, partsOf, readValue, type Written, withoutOverridden } from './precedence.ts'
 import type { ConfigError, ConfigWarning, Problems } from './problems.ts'
@@ -21,6 +22,7 @@ import { namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
 import { findTemplated } from './templates.ts'
 import {
+  findEdit,
   findEnvFile,
   findFlagInExpression,
   findInclude,
@@ -173,6 +175,11 @@ export function readConfig(input: string, chosenId?: string): Config {
       ...findFlagInExpression(detected, written, original),
       ...findTemplated(detected, written, original),
     )
+  if (errors.every(({ code }) => code === 'placeholder'))
+    errors.push(...findNodeWithout(written, { ...source, parts }))
+  // An editor's expression is no setting, so the errors from reading it as one would mislead.
+  const edit = findEdit(detected, written, text)
+  if (edit) errors.splice(0, Infinity, edit)
   const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)
   if (mayBeTempo && !isNamed && lacksTempoSetting(ofLoki)) {
     const line =

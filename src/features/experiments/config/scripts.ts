@@ -12,10 +12,13 @@ export interface Script {
   readonly statements: readonly Statement[] | null
   /** Whether it is a Dockerfile's RUN, which builds no image if it fails. */
   readonly isBuildStep?: boolean
+  /** The build steps after it. */
+  readonly sequel?: readonly Statement[]
 }
 
 /** A text without any of these runs from top to bottom, and only sets things. */
-const CONTROL = /&&|\|\||\(\s?\)|\b(?:then|do|case|function|exit|exec|return|unset)\b|>&2/
+const CONTROL =
+  /&&|\|\||\(\s?\)|\b(?:then|do|case|function|exit|exec|return|unset|echo|printf|logger)\b|<<[^:]/
 /** Shows that a text is a script, even if it has a syntax error. */
 const SHELL_SIGNS = [
   /^#!.*sh\b/,
@@ -68,9 +71,16 @@ function scriptsInDockerfile(code: string): Script[] {
     // An image has only its last command, even if another stage has one too.
     if ((name === 'CMD' || name === 'ENTRYPOINT') && lastOf.get(name) !== index) return []
     const found = scriptsIn(body.replace(/^<<.*\n([\s\S]*)\n\w+$/, '$1'))
-    return found.map((script) => ({ ...script, isBuildStep: name === 'RUN' }))
+    if (name !== 'RUN' || found.length === 0) return found
+    const sequel = instructions.slice(index + 1).flatMap(statementsOfStep)
+    return found.map((script) => ({ ...script, isBuildStep: true, sequel }))
   })
   return [...scripts, ...scriptsIn(code.replace(WHOLE_INSTRUCTION, ''))]
+}
+
+function statementsOfStep([, name, body = '']: RegExpExecArray): readonly Statement[] {
+  const source = name === 'COPY' || name === 'ADD' ? `cp ${body}` : name === 'RUN' ? body : ''
+  return isTooComplex(source) ? [] : parse(source).commands
 }
 
 /** Another file may be pasted below the YAML. */

@@ -1,11 +1,17 @@
 /**
  * Decides whether a marked setting is in a command that a shell script always runs. Nothing is evaluated, so a command
- * in a branch or a function never counts, even if a reader can tell that it runs.
+ * in a branch or a function never counts, even if a reader can tell that it runs. Nor does one that only mentions the
+ * setting, or that writes it to a file which is then replaced.
  */
-import { type AndOr, type Command, type For, forEachChild, type SyntaxNode } from 'unbash'
+import { type AndOr, type Command, type For, forEachChild, type Redirect, type SyntaxNode } from 'unbash'
 import { isLineOfOtherFile, isMarked, MARK, type Script, scriptsIn } from './scripts.ts'
 
-export type Reach = 'always' | 'not-always' | 'unreadable'
+/** If a setting has several places, the first of these that applies to one of them counts. */
+const REACHES = ['always', 'unreadable', 'replaced', 'mentioned', 'not-always'] as const
+export type Reach = (typeof REACHES)[number]
+
+const bestOf = (reaches: readonly Reach[]): Reach =>
+  REACHES.find((one) => reaches.includes(one)) ?? 'not-always'
 
 /** The commands that prepare something, and are meant to succeed. */
 const STEPS = new Set(
@@ -16,6 +22,8 @@ const STEPS = new Set(
 )
 /** A variable alone, as in `$DEV && …`, holds `true` or `false`. */
 const TEST = /^(?:(?:\[|test|[ef]?grep|which|command -v|(?:is|has)_\w+)(?: |$)|\$\{?\w+\}?$)/
+/** These pass on their arguments or their input. Scripts often define a function such as `log` for their messages. */
+const PRINTER = /^(?:echo|printf|cat|tee|logger|log(?:_\w+)?|info|warn)$/
 /** The script's own path, which an entrypoint passes to `exec` to start again as another user. */
 const SELF = /^\$\{?(?:0|BASH_SOURCE(?:\[0\])?)\}?$/
 const ASSIGNED = /^(?:(?:export|readonly) )?(\w+)(\+)?=/
@@ -29,31 +37,33 @@ interface Context extends Script {
   readonly jumps: readonly string[]
 }
 
-class Unreadable extends Error {}
+/** Where a script stands within another. */
+interface Nesting {
+  readonly depth: number
+  /** Whether its output is used, as that of a substitution is. */
+  readonly isCaptured: boolean
+}
 
 /** Says whether the scripts in `text` reach the mark. One that does is enough. */
 export function reachOf(text: string): Reach {
   try {
-    return isReached(text, 0) ? 'always' : 'not-always'
+    return reachInText(text, { depth: 0, isCaptured: false })
   } catch (error) {
-    // A RangeError means that the script is nested too deeply for the stack.
-    if (error instanceof Unreadable || error instanceof RangeError) return 'unreadable'
+    // The script is nested too deeply for the stack.
+    if (error instanceof RangeError) return 'unreadable'
     throw error
   }
 }
 
-function isReached(text: string, depth: number): boolean {
-  if (depth > MAX_NESTED_SCRIPTS) throw new Unreadable()
-  const scripts = scriptsIn(text)
-  if (scripts.some((script) => alwaysSets(script, depth))) return true
-  if (scripts.some(({ statements }) => statements === null)) throw new Unreadable()
-  return false
+function reachInText(text: string, nesting: Nesting): Reach {
+  if (nesting.depth > MAX_NESTED_SCRIPTS) return 'unreadable'
+  return bestOf(scriptsIn(text).map((script) => reachInScript(script, nesting)))
 }
 
-function alwaysSets(script: Script, depth: number): boolean {
-  const { source, statements } = script
-  if (source === MARK) return true
-  if (statements === null) return false
+function reachInScript(script: Script, nesting: Nesting): Reach {
+  const { source, statements, sequel = [] } = script
+  if (source === MARK) return 'always'
+  if (statements === null) return 'unreadable'
   const foreign = statements.find(({ pos, end }) => isLineOfOtherFile(source.slice(pos, end)))
   const nodes = statements.flatMap(descendantsOf)
   // Calling a function that may end the script is as good as an `exit`.
@@ -63,11 +73,19 @@ function alwaysSets(script: Script, depth: number): boolean {
   const jumps = [...exits, 'return', 'break', 'continue']
   const commands = sequence(foreign ? [foreign] : statements, { ...script, jumps })
   const all = nodes.filter((node) => node.type === 'Command')
-  return commands.some((command) => {
-    if (!hasSetting(command, depth)) return false
+  const reaches = commands.map((command): Reach => {
+    const reach = reachInArguments(command, nesting)
+    if (reach !== 'always') return reach
+    if (hasTest(command)) return 'mentioned'
+    if (PRINTER.test(wordsOf(command)[0] ?? '')) {
+      const later = [...nodes.filter(({ pos }) => pos >= command.end), ...sequel.flatMap(descendantsOf)]
+      return reachOfOutput(stagesOf(command, nodes), later, nesting)
+    }
     const users = usersOf(command, all, source)
-    return users !== null && (users.length === 0 || users.some((user) => commands.includes(user)))
+    const isUsed = users !== null && (users.length === 0 || users.some((user) => commands.includes(user)))
+    return isUsed ? 'always' : 'not-always'
   })
+  return bestOf(reaches)
 }
 
 /** If `command` assigns a variable, returns the programs that get its value. Null means that it is overwritten or unset. */
@@ -180,20 +198,64 @@ function mayJump(node: SyntaxNode, jumps: readonly string[]): boolean {
   }
 }
 
-/** Whether a command passes on the setting. A substitution or a string may be a script of its own. */
-function hasSetting(command: Command, depth: number): boolean {
-  // A test or a message to the user only mentions the setting.
-  if (hasTest(command) || (wordsOf(command)[0] === 'echo' && command.redirects.some(isToStderr))) return false
+/** Whether a command's arguments have the setting. A substitution or a string may be a script of its own. */
+function reachInArguments(command: Command, { depth, isCaptured }: Nesting): Reach {
   const parts = descendantsOf(command)
-  const substitutions = parts.map(substitutionIn).filter(isMarked)
-  if (substitutions[0]) return isReached(substitutions[0], depth + 1)
-  // The arguments of these are in other languages.
-  const isData = /^(?:sed|awk|perl)$/.test(wordsOf(command)[0] ?? '')
-  return parts.map(stringIn).some((text) => isMarked(text) && (isData || isReached(text, depth + 1)))
+  const substitution = parts.map(substitutionIn).find(isMarked)
+  if (substitution) return reachInText(substitution, { depth: depth + 1, isCaptured: true })
+  const strings = parts.map(stringIn).filter(isMarked)
+  return bestOf(strings.map((text) => reachInText(text, { depth: depth + 1, isCaptured })))
 }
+
+/** Returns the command, the redirected blocks around it, and the commands that it is piped into. */
+function stagesOf(command: Command, nodes: readonly SyntaxNode[]): SyntaxNode[] {
+  return nodes
+    .filter(({ pos, end }) => pos <= command.pos && command.end <= end)
+    .flatMap((node): readonly SyntaxNode[] => {
+      if (node.type === 'Pipeline') return node.commands.filter(({ pos }) => pos >= command.end)
+      return node === command || node.type === 'Redirected' ? [node] : []
+    })
+}
+
+/** Printed text counts if a program gets it, or a file that no later command replaces. */
+function reachOfOutput(
+  stages: readonly SyntaxNode[],
+  later: readonly SyntaxNode[],
+  { isCaptured }: Nesting,
+): Reach {
+  if (stages.flatMap(childrenOf).some(isToStderr)) return 'mentioned'
+  const files = stages.flatMap(filesWrittenBy).map(({ path }) => path)
+  if (files.length === 0) {
+    const isPiped = stages.some((one) => one.type === 'Command' && !PRINTER.test(wordsOf(one)[0] ?? ''))
+    return isCaptured || isPiped ? 'always' : 'mentioned'
+  }
+  const writes = later.filter((node) => !stages.includes(node)).flatMap(filesWrittenBy)
+  const isReplaced = (file: string): boolean => writes.some(({ path, appends }) => path === file && !appends)
+  return files.every(isReplaced) ? 'replaced' : 'always'
+}
+
+const isStdout = ({ descriptor }: Redirect): boolean =>
+  !descriptor || (descriptor.type === 'FileDescriptor' && descriptor.value === 1)
 
 const isToStderr = (node: SyntaxNode): boolean =>
   node.type === 'Redirect' && node.operator === '>&' && node.target?.value === '2'
+
+/** Returns the files that a command or a block writes, except for devices and logs. */
+function filesWrittenBy(node: SyntaxNode): { path: string; appends: boolean }[] {
+  if (node.type !== 'Command' && node.type !== 'Redirected') return []
+  const [name = '', ...args] = wordsOf(node)
+  const operands = args.filter((arg) => !arg.startsWith('-'))
+  const paths = name === 'tee' ? operands : /^(?:cp|mv|install)$/.test(name) ? operands.slice(-1) : []
+  const appends = name === 'tee' && args.some((arg) => /^(?:-a|--append)$/.test(arg))
+  const redirected = node.redirects.flatMap((one) =>
+    one.type === 'Redirect' && /^&?>[>|]?$/.test(one.operator) && isStdout(one)
+      ? { path: one.target?.value ?? '', appends: one.operator.endsWith('>>') }
+      : [],
+  )
+  return [...paths.map((path) => ({ path, appends })), ...redirected]
+    .filter(({ path }) => !/^\/dev\/|\.log$/.test(path))
+    .map((file) => ({ ...file, path: file.path.replace(/^\.\/|[{}]/g, '') }))
+}
 
 function substitutionIn(node: SyntaxNode): string {
   const isSubstitution = node.type === 'CommandExpansion' || node.type === 'ProcessSubstitution'

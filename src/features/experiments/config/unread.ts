@@ -1,7 +1,7 @@
 /** Finds the parts of a configuration that may change the result, but could not be read or simulated. */
 import type { System } from '../advisor/systems.ts'
 import { PASSES_MEMBERLIST } from './charts.ts'
-import { PLACEHOLDER, withExpressions } from './clean.ts'
+import { lineAt, PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
 import type { Written } from './precedence.ts'
 import type { ConfigError, Problems } from './problems.ts'
@@ -84,6 +84,35 @@ export function findFlagInExpression(
       if (flag) return [{ code: 'conditional', line: flag.line, system, setting }]
     }
   return []
+}
+
+/** A stream editor with its arguments. A quotation mark in the middle of a word may close a string around the command. */
+const EDITOR =
+  /(?<![\w.-])(?:sed|perl|awk)(?:(?<=\s)(?:"[^"]{0,2000}"|'[^']{0,2000}')|"[^"\n]{0,2000}"|'[^'\n]{0,2000}'|\\[\s\S]|[^\n;&|)"'\\]){1,2000}/g
+
+/** Finds an edit that names a setting, or that replaces its value. Its effect depends on a file that is not in the text. */
+export function findEdit(
+  systems: readonly System[],
+  written: readonly Written[],
+  text: string,
+): ConfigError | undefined {
+  // Within an expression, `#` starts no comment.
+  const code = text.replace(/^[ \t]*#.*/gm, '')
+  const edits = [...code.matchAll(EDITOR)].filter(([command]) => /^\w+\s/.test(command))
+  for (const system of systems)
+    for (const setting of system.settings) {
+      const values = written.flatMap((one) => (one.setting === setting ? one.entries : []))
+      const texts = new Set(values.map((one) => one.text))
+      // A pattern may leave out the start of a long name.
+      const name = new RegExp(setting.key.split(/[_-]/).slice(-2).join('[_-]'))
+      const edit = edits.find(
+        ([command]) =>
+          name.test(command) ||
+          [...command.matchAll(/\bs\W+([\w.]+)/g)].some(([, replaced = '']) => texts.has(replaced)),
+      )
+      if (edit) return { code: 'edited', line: lineAt(code, edit.index), system, setting }
+    }
+  return undefined
 }
 
 /** As in redis.conf and HOCON. */

@@ -144,7 +144,7 @@ test.each([
   [`[[ $A = b || -n $C ]] &&\n  ARGS+=(\n    ${FLAG}\n  )`, 3],
   [`test -n "$DEV" && cd /data && redis-server \\\n  ${FLAG}`, 2],
   [`(( NODES > 9 )) && ARGS="\n  ${FLAG}"`, 2],
-  [`grep -q dev /etc/hostname && sed -i 's/a/b/; s/^$/${TIMEOUT} /' a.conf`, 1],
+  [`grep -q dev /etc/hostname && echo 'port 7000; ${TIMEOUT} ' >> a.conf`, 1],
   [`$DEV && ARGS="${FLAG}"`, 1],
   [`is_dev && ARGS="${FLAG}"`, 1],
   [`${DEV} && {\n  echo \${ENV}\n  ARGS="${FLAG}"\n}`, 3],

@@ -19,10 +19,10 @@ const DEV = '[ "$ENV" = dev ]'
 
 const lineOf = (text) => text.split('\n').findIndex((line) => line.includes('9000')) + 1
 
-function check(title, { read, refused }) {
+function check(title, { read, refused }, code = 'conditional') {
   describe(title, () => {
     test.each(read)('%j is read', (text) => expect(outcome(text)).toBe('9000'))
-    test.each(refused)('%j is refused', (text) => expect(outcome(text)).toBe(`conditional@${lineOf(text)}`))
+    test.each(refused)('%j is refused', (text) => expect(outcome(text)).toBe(`${code}@${lineOf(text)}`))
   })
 }
 
@@ -39,7 +39,6 @@ check('a function or a branch', {
     `main() {\n  ${START}\n}\nmain "$@"`,
     `if a; then ${START}; elif b; then ${RUN}; else exit 1; fi`,
     `case $1 in\n  a) ${ASSIGN} ;;\n  b) exit 1 ;;\nesac\n${RUN}`,
-    `echo "Tip: pass --${LINE} for tests" >&2\nredis-server`,
     `if mkdir /lock; then ${APPEND}; fi\n${RUN}`,
     `if grep -q "${LINE}" redis.conf; then echo slow; fi\n${RUN}`,
     `redis-server $(${DEV} && echo --${LINE} --port 7000)`,
@@ -98,7 +97,7 @@ check('a chain', {
     `wait-for-dns && ./node.sh --${LINE}`,
     `wait-for-dns && ${APPEND} && ${RUN}`,
     `(cd 7000 && ${START} &)\n${DEV} || wait`,
-    `sed -i 's|^#||; s|^$|${LINE} |' redis.conf`,
+    `sed -i 's|^#||; s|^$|port 7000|' redis.conf && ${APPEND}`,
   ],
   refused: [
     `in_staging && ${ASSIGN}\n${RUN}`,
@@ -131,6 +130,97 @@ check('a loop', {
     `for port in 7000 7001; do\n  [ -f $port.conf ] && continue\n  ${APPEND}\ndone`,
     `for port in 7000 7001; do\n  if [ $port = 7000 ]; then ${START}; else ${RUN}; fi\ndone`,
   ],
+})
+
+const TIP = `"Tip: pass --${LINE} for tests"`
+const WRITE = `echo "${LINE}" > redis.conf`
+
+check(
+  'a message',
+  {
+    read: [
+      `echo ${TIP}\n${START}`,
+      `echo "${LINE}" | sudo tee -a redis.conf > /dev/null`,
+      `echo "config set ${LINE}" | redis-cli`,
+      `for port in 7000; do echo "${LINE}"; done > redis.conf`,
+      `printf '%s\\n' "${LINE}" 1>> redis.conf`,
+      `cat <<EOF | kubectl apply -f -\ndata:\n  redis.conf: |\n    ${LINE}\nEOF`,
+      `redis-server $(echo --${LINE} --port 7000) > /dev/null`,
+      `redis-server - <<EOF\n${LINE}\nEOF`,
+      `[root@db ~]# cat redis.conf\n${LINE}\n[root@db ~]# echo done`,
+    ],
+    refused: [
+      `echo ${TIP}\nredis-server`,
+      `echo ${TIP} >&2\nredis-server`,
+      `printf ${TIP} > /dev/stderr\nredis-server`,
+      `echo ${TIP} | tee -a setup.log\nredis-server`,
+      `{\n  echo ${TIP} >&2\n  echo "port 7000"\n} > redis.conf`,
+      `log() { echo "$1"; }\nlog ${TIP}\nredis-server`,
+      `cat <<EOF\nUsage: start.sh --${LINE}\nEOF\nredis-server`,
+      `docker run redis sh -c 'echo ${TIP}; redis-server'`,
+      `grep -q "${LINE}" redis.conf && ${RUN}`,
+    ],
+  },
+  'mentioned',
+)
+
+test('a message does not hide why the command below it is refused', () => {
+  expect(outcome(`echo ${TIP}\n${DEV} && ${APPEND}\n${RUN}`)).toBe('conditional@2')
+  expect(outcome(`echo ${TIP}\n${WRITE}\necho > redis.conf`)).toBe('replaced@2')
+})
+
+check(
+  'a file that is written again',
+  {
+    read: [
+      `echo "port 7000" > redis.conf\n${APPEND}\necho "appendonly yes" >> redis.conf`,
+      `${WRITE}\n${WRITE}`,
+      `${WRITE}\necho "port 7000" | tee -a redis.conf\ncp redis.conf /etc/redis.conf`,
+      `${WRITE}\necho "port 26379" > sentinel.conf\n${RUN} > out 2> errors\nrm redis.conf`,
+      `echo "${LINE}" | tee redis.conf > /dev/null\n${RUN} > /dev/null`,
+      `cat <<EOF | tee redis.conf\n${LINE}\nEOF\n${RUN}`,
+      `FROM redis\nCOPY redis.conf redis.conf\nRUN ${APPEND}\nRUN echo "port 7000" >> redis.conf`,
+    ],
+    refused: [
+      `${WRITE}\necho "port 7000" > redis.conf\n${RUN}`,
+      `${APPEND}\nif ${DEV}; then cp dev.conf ./redis.conf; fi\n${RUN}`,
+      `cat > $dir/redis.conf <<EOF\n${LINE}\nEOF\ncat > "\${dir}/redis.conf" <<EOF\nport 7000\nEOF`,
+      `echo "${LINE}" | sudo tee redis.conf\necho "port 7000" | sudo tee redis.conf`,
+      `${WRITE}\nenvsubst < redis.conf > new\nmv -f new redis.conf`,
+      `FROM redis\nRUN ${WRITE}\nRUN echo "port 7000" > redis.conf`,
+      `FROM redis\nRUN ${WRITE}\nCOPY --chown=redis redis.conf ./redis.conf`,
+    ],
+  },
+  'replaced',
+)
+
+describe('an edit', () => {
+  test.each([
+    [`sed -i "s/^# cluster-node-timeout.*/${LINE}/" redis.conf`, 1],
+    [`sed -i 's/cluster-node-timeout 15000/${LINE}/' redis.conf`, 1],
+    [`sed -i 's|^#||; s|^$|${LINE} |' redis.conf`, 1],
+    [`sed -i \\\n  -e 's/^port.*/port 7000/' \\\n  -e 's/^cluster-node-timeout.*/${LINE}/' redis.conf`, 1],
+    [`${WRITE}\nsed -i s/9000/8000/ redis.conf\n${RUN}`, 2],
+    [`${WRITE}\nperl -pi -e 's/node-timeout \\d+/node-timeout 8000/' redis.conf`, 2],
+    [`${LINE}\n#!/bin/sh\nsed -i '/^cluster-node-timeout/d' /etc/redis.conf`, 3],
+    [
+      `sed -i 's/^[ #]*phi_convict_threshold:.*/phi_convict_threshold: 12/' cassandra.yaml\nnum_tokens: 16`,
+      1,
+    ],
+    [
+      `FROM cassandra\nRUN sed -i 's/^# phi_convict_threshold.*/phi_convict_threshold: 12/' cassandra.yaml`,
+      2,
+    ],
+  ])('in %j is refused', (text, line) => expect(outcome(text)).toBe(`edited@${line}`))
+
+  test.each([
+    `${WRITE}\nsed -i "s/PORT/9000/" redis.conf`,
+    `# sed -i s/9000/8000/ redis.conf\n${START}`,
+    `sed -i "s/IP/$IP/" nodes.conf && ${START}`,
+    `redis-server --cluster-announce-ip $(hostname -i | awk '{print $1}') --${LINE}`,
+    `sh -c "sed -i s/a/b/ nodes.conf"\nsh -c "${START}"`,
+    `apt-get install -y sed\n${START}`,
+  ])('of something else in %j does no harm', (text) => expect(outcome(text)).toBe('9000'))
 })
 
 const indented = (text, width) => text.replace(/^/gm, ' '.repeat(width))

@@ -127,6 +127,14 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `Line ${line}: the script may skip ${key}. It depends on a branch, a function, a loop, a chain with && or ||, or an earlier exit, return or exec. Give only the commands that run on your nodes, each on its own line.`,
       script: (line: number, key: string): string =>
         `Line ${line}: the script around ${key} has a syntax error or is too complex to follow. Give only the commands that run on your nodes.`,
+      mentioned: (line: number, key: string): string =>
+        `Line ${line}: this command only prints ${key} or tests for it. Delete the line, or give the file or the command that sets it.`,
+      replaced: (line: number, key: string): string =>
+        `Line ${line}: a later command overwrites the file to which ${key} is written. Give the file as it is when the node starts.`,
+      edited: (line: number, key: string): string =>
+        `Line ${line}: this command may change ${key}, and the advisor does not run it. Give the file as it is when the node starts.`,
+      someNodes: (line: number, other: number, key: string): string =>
+        `Line ${line}: this node does not get the ${key} of line ${other}. The advisor simulates nodes with equal settings, so give only the nodes that you want advice on.`,
       misspelt: (line: number, name: string, key: string): string =>
         `Line ${line}: ${name} was not read. Did you mean ${key}? Correct the name, or delete the line.`,
       placeholder: (line: number, key: string): string =>

@@ -95,6 +95,14 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `第 ${line} 行：脚本可能会跳过 ${key}。它取决于分支、函数、循环、&& 或 || 命令链，或前面的 exit、return 或 exec。请只提供节点上实际执行的命令，每行一条。`,
       script: (line, key) =>
         `第 ${line} 行：${key} 所在的脚本有语法错误，或过于复杂而无法分析。请只提供节点上实际执行的命令。`,
+      mentioned: (line, key) =>
+        `第 ${line} 行：此命令只是输出或检查 ${key}。请删除此行，或提供实际设置它的文件或命令。`,
+      replaced: (line, key) =>
+        `第 ${line} 行：写入 ${key} 的文件会被后面的命令覆盖。请提供节点启动时该文件的实际内容。`,
+      edited: (line, key) =>
+        `第 ${line} 行：此命令可能会修改 ${key}，而这里不会执行它。请提供节点启动时该文件的实际内容。`,
+      someNodes: (line, other, key) =>
+        `第 ${line} 行：此节点没有第 ${other} 行的 ${key}。模拟时所有节点的设置都相同，因此请只提供需要建议的那些节点的配置。`,
       misspelt: (line, name, key) =>
         `第 ${line} 行：未读取 ${name}。是否应为 ${key}？请更正名称，或删除此行。`,
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,

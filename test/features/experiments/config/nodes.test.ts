@@ -1,0 +1,174 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: Shells write substitutions that way.
+/** A setting counts only if every node that the text starts gets it. */
+import { describe, expect, test } from 'vitest'
+import { readConfig } from '../../../../src/features/experiments/config/read.ts'
+
+/** The errors, each with the text of its line, or else the values. */
+function outcome(text) {
+  const { systems, errors } = readConfig(text)
+  const lines = text.split('\n')
+  if (errors.length > 0)
+    return errors.map(({ code, line }) => `${code}: ${lines[line - 1]?.trim()}`).join('; ')
+  return systems.flatMap(({ found }) => found.map(({ value }) => value)).join(' ')
+}
+
+const TIMEOUT = '--cluster-node-timeout 9000'
+const NODE = 'redis-server --cluster-enabled yes'
+
+const service = (name, ...lines) => `  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}`
+const compose = (...services) => `services:\n${services.join('')}`
+
+describe('Compose', () => {
+  const anchor = `x-node: &node\n  image: redis:8\n  command: ${NODE} ${TIMEOUT}\n`
+  const first = service('a', '<<: *node')
+
+  test.each([
+    ['another node', service('b', '<<: *node', 'ports: ["7001:6379"]')],
+    ['an alias', '  b: *node\n'],
+    ['a service that extends it', service('b', 'extends: a', 'environment: [REDIS_NODES=a]')],
+    ['a node with its own copy', service('b', '<<: *node', `command: ${NODE} --port 7001 ${TIMEOUT}`)],
+    ['a client', service('init', '<<: *node', 'command: redis-cli --cluster create a:6379 --cluster-yes')],
+    ['a script', service('init', 'image: redis:8', 'entrypoint: /create-cluster.sh')],
+    ['a cache', service('cache', 'image: redis:8', 'command: redis-server --appendonly yes')],
+    ['an exporter', service('metrics', 'image: oliver006/redis_exporter', 'command: --is-cluster')],
+  ])('an anchor’s setting is read beside %s', (_, other) => {
+    expect(outcome(anchor + compose(first, other))).toBe('9000')
+  })
+
+  test.each([
+    [`command: ${NODE} --port 7001`],
+    ['command: ["redis-server", "/etc/redis.conf"]'],
+    ['command: /etc/redis.conf'],
+    ['command:', '  - redis-server', '  - --cluster-enabled', '  - "yes"'],
+  ])('a service that replaces its anchor’s command with %j is refused', (...lines) => {
+    const other = service('b', 'hostname: b', '<<: *node', ...lines)
+    for (const services of [[first, other], [other]])
+      expect(outcome(anchor + compose(...services))).toBe('some-nodes: hostname: b')
+  })
+
+  test('a service’s own variables replace all of its anchor’s', () => {
+    const base =
+      'x-a: &a\n  image: bitnami/redis-cluster\n  environment: &env\n    REDIS_CLUSTER_NODE_TIMEOUT: 9000\n'
+    const withOwn = (...lines) =>
+      base +
+      compose(service('a', '<<: [*a]'), service('b', 'hostname: b', '<<: *a', 'environment:', ...lines))
+    expect(outcome(withOwn('  REDIS_NODES: a b'))).toBe('some-nodes: hostname: b')
+    expect(outcome(withOwn('  <<: *env', '  REDIS_NODES: a b'))).toBe('9000')
+  })
+
+  const HCL = `CONSUL_LOCAL_CONFIG: '{"gossip_lan": {"suspicion_mult": 6}}'`
+  test.each([
+    ['redis:8', `command: ${NODE}`, `command: >\n      ${NODE}\n      ${TIMEOUT}`, '9000'],
+    ['prom/alertmanager:v0.28.0', 'restart: always', 'command: [--cluster.probe-interval=2s]', '2000'],
+    ['grafana/loki:3', 'command: -target=read', 'command: -target=write -memberlist.gossip-nodes=5', '5'],
+    ['hashicorp/consul', 'command: agent', `command: agent -server\n    environment:\n      ${HCL}`, '6'],
+    [
+      'bitnami/cassandra',
+      'environment: [CASSANDRA_SEEDS=a]',
+      'environment: [CASSANDRA_SEEDS=a, CASSANDRA_CFG_YAML_PHI_CONVICT_THRESHOLD=12]',
+      '12',
+    ],
+    [
+      'shop',
+      'environment:\n      JAVA_OPTS: -Dakka.cluster.roles.0=web',
+      'environment:\n      JAVA_OPTS: -Dakka.cluster.failure-detector.threshold=12',
+      '12',
+    ],
+  ])('every service of %s needs the setting', (image, without, set, value) => {
+    const withSecond = (second) =>
+      compose(service('a', `image: ${image}`, set), service('b', 'hostname: b', `image: ${image}`, second))
+    expect(outcome(withSecond(set))).toBe(value)
+    expect(outcome(withSecond(without))).toBe('some-nodes: hostname: b')
+  })
+
+  test('a file that all may read supplies what a flag does not', () => {
+    const services = compose(
+      service('a', `command: redis-server /a.conf ${TIMEOUT}`),
+      service('b', 'command: redis-server /a.conf'),
+    )
+    const withFile = (ms) => `configs:\n  a:\n    content: |\n      cluster-node-timeout ${ms}\n${services}`
+    expect(outcome(withFile(9000))).toBe('9000')
+    expect(outcome(withFile(5000))).toBe('some-nodes: command: redis-server /a.conf')
+  })
+})
+
+describe('Kubernetes', () => {
+  const set = (name, flag = '') => `kind: StatefulSet
+spec:
+  initContainers:
+    - name: prepare
+      image: grafana/mimir
+  containers:
+    - name: ${name}
+      image: grafana/mimir:2
+      args:
+        - -target=${name}
+        ${flag}
+    - name: proxy
+      image: nginx
+---
+`
+  const flag = '- -memberlist.gossip-nodes=5'
+
+  test('each container of the system needs the flag', () => {
+    expect(outcome(set('ingester', flag))).toBe('5')
+    expect(outcome(set('ingester', flag) + set('querier', flag))).toBe('5')
+    expect(outcome(set('ingester', flag) + set('querier'))).toBe('some-nodes: - name: querier')
+  })
+
+  test('a ConfigMap serves them all', () => {
+    const file = 'kind: ConfigMap\ndata:\n  mimir.yaml: |\n    memberlist:\n      gossip_nodes: 5\n'
+    expect(outcome(set('ingester') + set('querier') + file)).toBe('5')
+  })
+})
+
+describe('commands', () => {
+  test.each([
+    [`${NODE} ${TIMEOUT} &\n`, `${NODE} --port 7001`],
+    [`${NODE} \\\n  ${TIMEOUT} &\n`, 'redis-server 7001.conf'],
+    [`docker run -d redis:8 ${NODE} ${TIMEOUT}\n`, `docker run -d redis:8 ${NODE}`],
+    [`ARGS="${TIMEOUT}"\nALL="\${ARGS} --port 7000"\n${NODE} $ALL &\n`, NODE],
+    [`redis-server $COMMON ${TIMEOUT} &\n`, 'redis-server $COMMON --port 7001'],
+    [`[Service]\nExecStart=/usr/bin/${NODE} ${TIMEOUT}\n[Service]\n`, `ExecStart=/usr/bin/${NODE}`],
+    ['./alertmanager --cluster.probe-interval=2s &\n', './alertmanager --cluster.peer=a:9094'],
+    ['java -Dakka.cluster.failure-detector.threshold=12 -jar a.jar &\n', 'java -Dakka.port=2 -jar a.jar'],
+  ])('after %j, %j is refused', (before, other) => {
+    expect(outcome(before + other)).toBe(`some-nodes: ${other}`)
+  })
+
+  test('the commands of one container are told apart', () => {
+    const script = ['command: |', `  ${NODE} ${TIMEOUT} &`, `  ${NODE} --port 7001`]
+    expect(outcome(compose(service('a', ...script)))).toBe(`some-nodes: ${NODE} --port 7001`)
+  })
+
+  test('two commands on one line are told apart', () => {
+    expect(outcome(`${NODE} ${TIMEOUT} & ${NODE} --port 7001`)).toMatch(/^some-nodes/)
+  })
+
+  test.each([
+    `${NODE} ${TIMEOUT} &\n${NODE} --port 7001 ${TIMEOUT}`,
+    `ARGS="--cluster-enabled yes ${TIMEOUT}"\nredis-server a.conf $ARGS &\nredis-server b.conf \${ARGS}`,
+    'export REDIS_CLUSTER_NODE_TIMEOUT=9000\nredis-server a.conf &\nredis-server b.conf',
+    'echo "cluster-node-timeout 9000" > a.conf\nredis-server a.conf --port 1 &\nredis-server a.conf --port 2',
+    `cp redis.conf a.conf\necho "Starting redis-server a.conf"\nredis-server a.conf ${TIMEOUT}`,
+    `redis-server --version\n${NODE} ${TIMEOUT}\nredis-cli --cluster create a:1 b:2\npkill redis-server`,
+    `- command: >\n    redis-server a.conf\n    --cluster-enabled yes\n    ${TIMEOUT}`,
+  ])('%j is read', (text) => expect(outcome(text)).toBe('9000'))
+})
+
+describe('the files of several nodes', () => {
+  const file = (port, timeout = '') => `==> ${port}.conf <==\ncluster-enabled yes\nport ${port}\n${timeout}\n`
+  const timeout = 'cluster-node-timeout 9000'
+
+  test('each needs the setting', () => {
+    expect(outcome(file(7000, timeout) + file(7001, timeout))).toBe('9000')
+    expect(outcome(file(7000, timeout) + file(7001))).toBe('some-nodes: cluster-enabled yes')
+    expect(outcome('cluster_name: a\nphi_convict_threshold: 12\n---\ncluster_name: a # 2')).toBe(
+      'some-nodes: cluster_name: a # 2',
+    )
+  })
+
+  test('a line that one file repeats is no second node', () => {
+    expect(outcome(`cluster-enabled yes\n${timeout}\ncluster-enabled yes`)).toBe('9000')
+  })
+})
