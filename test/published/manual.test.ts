@@ -93,6 +93,7 @@ const LOGS = [
   'features/logs/readers/two-digit-year.log',
   'features/logs/samples/consul-json-kubectl.log',
   'features/logs/outages/two-outages.log',
+  'features/logs/outages/unknown-refuter.log',
   'features/logs/cli/public-reports/reconnect.log',
   'features/logs/cli/recorded-facts/reaped.log',
   'features/logs/incidents/recorded/redis-partition-5.log',

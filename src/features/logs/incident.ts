@@ -279,12 +279,13 @@ interface Source {
 
 /** Returns a function that finds the writer of a line that is no event. */
 function createSourceFinder(
-  { edges, events, writers }: Logs,
+  { files, edges, events, writers }: Logs,
   memberCalled: (name: string) => number | undefined,
 ): (file: string, label?: string) => Source {
-  const named = groupBy(writers, ({ file }) => file)
-  const logged = groupBy(events, ({ line }) => line.file)
-  const edgesByFile = groupBy(edges, ({ file }) => file)
+  const logOf = new Map(files.map(({ name, newestFile = name }) => [name, newestFile]))
+  const named = groupBy(writers, ({ file }) => logOf.get(file))
+  const logged = groupBy(events, ({ log }) => log)
+  const edgesByFile = groupBy(edges, ({ file }) => logOf.get(file))
   const ofHost = (id: string): Source => ({ member: memberCalled(id), host: id })
 
   function find(file: string, label?: string): Source {
@@ -301,7 +302,7 @@ function createSourceFinder(
   const known = new Map<string, Source>()
   return (file, label) => {
     const key = `${file}\n${label}`
-    if (!known.has(key)) known.set(key, find(file, label))
+    if (!known.has(key)) known.set(key, find(logOf.get(file) ?? file, label))
     return known.get(key) as Source
   }
 }

@@ -14,6 +14,7 @@ import { bestQuotes, type Quote } from './findings/quotes.ts'
 import { attribute, type LogEvent } from './members/attribute.ts'
 import { type NamedWriter, namesInFileName } from './members/identify.ts'
 import { withOwnRefutations } from './members/own-refutations.ts'
+import { logsAmong } from './members/rotation.ts'
 import { withoutFalsePauses } from './parsing/cassandra-pauses.ts'
 import { isFact } from './parsing/messages.ts'
 import { createLineSampler, type OtherLine } from './parsing/other-lines.ts'
@@ -49,6 +50,8 @@ export interface FileSummary {
   readonly system?: LoggedSystem
   /** Whether its start names Valkey, whose membership lines can be the same as Redis's. */
   readonly namesValkey?: boolean
+  /** The newest file of its log, if that was rotated. */
+  readonly newestFile?: string
   /** The first line whose time is earlier than that of the same writer's previous line. */
   readonly clockStep?: ClockStep
 }
@@ -250,16 +253,27 @@ export async function readLogs(
   const labelled = ordered.map(({ records }) =>
     records.map((record) => (isStream(record.label) ? { ...withWriter(record), isExported: true } : record)),
   )
-  const attributed = attribute(
-    withOwnRefutations(labelled),
-    summaries.map(({ system }) => system),
+  const logs = logsAmong(
+    withOwnRefutations(labelled).map((records, index) => {
+      const { name, system } = summaries[index] as FileSummary
+      return { name, system, records, edges: (ordered[index] as DatedFile).edges }
+    }),
   )
+  const newestFiles = new Map(
+    logs.flatMap((log) => log.slice(0, -1).map(({ name }) => [name, log.at(-1)?.name])),
+  )
+  const byFile = attribute(logs)
+  const attributed = summaries.flatMap(({ name }) => byFile.get(name) ?? [])
   const events = attributed.flatMap((file) => file.events)
   const edges = summaries.flatMap(({ name }, index) =>
     (ordered[index] as DatedFile).edges.map((edge) => ({ ...withWriter(edge), file: name })),
   )
   const whole = {
-    files: summaries.map((summary, index) => ({ ...summary, clockStep: attributed[index]?.clockStep })),
+    files: summaries.map((summary, index) => ({
+      ...summary,
+      newestFile: newestFiles.get(summary.name),
+      clockStep: attributed[index]?.clockStep,
+    })),
     events,
     edges,
     others: ordered.flatMap(({ others }) => others.map(withWriter)),

@@ -10,7 +10,7 @@ import { ZONE_NAMES } from '../time/zones.ts'
 
 export interface HostNames {
   ids(): string[]
-  /** A member's name may stand for several ids, such as its rotated files. Any other name has to stand for one. */
+  /** A member's name may stand for several ids, such as the files of two days. Any other name has to stand for one. */
   find(name: string): { readonly ids: readonly string[]; readonly isAmbiguous: boolean }
   /** Returns the shortest name that stands for this host alone. */
   shortest(id: string): string
@@ -70,7 +70,7 @@ function hostsOf(logs: Logs, corrections: Corrections): Host[] {
     return {
       id,
       names: [name, redisNames.get(id)].filter((one) => one !== undefined),
-      files: [...new Set(events.map(({ line }) => line.file))],
+      files: [...new Set(events.flatMap(({ line, log }) => [line.file, log]))],
     }
   })
   const quoted = summary.zoneless.filter(({ id }) => !withEvents.has(id) && !ZONE_NAMES.includes(id))

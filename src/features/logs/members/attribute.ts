@@ -36,45 +36,72 @@ export interface LogEvent
   readonly isMerged: boolean
   /** Other names and addresses that the writer's log has for it. */
   readonly writerAliases?: ReadonlySet<string>
+  /** The newest file of its log, which is another than the line's if the log was rotated. */
+  readonly log: string
   readonly line: LogLine
 }
 
 /** A host is known by its name or label in the logs, or else by its file's name. */
-export const hostIdOf = ({ observer, line }: LogEvent): string => observer ?? line.file
+export const hostIdOf = ({ observer, log }: LogEvent): string => observer ?? log
 
-/** `fileSystems` has, for each file, the system whose signature it contains. */
-export function attribute(
-  files: readonly (readonly LogRecord[])[],
-  fileSystems: readonly (LoggedSystem | undefined)[],
-): { events: LogEvent[]; clockStep?: ClockStep; unordered?: LogLine }[] {
-  const all = files.flat()
+interface ParsedFile {
+  readonly name: string
+  readonly records: readonly LogRecord[]
+  /** The system whose signature it contains. */
+  readonly system?: LoggedSystem
+}
+
+interface AttributedFile {
+  readonly events: LogEvent[]
+  readonly clockStep?: ClockStep
+  readonly unordered?: LogLine
+}
+
+/** Each log has one file, or several from the oldest to the newest. Returns the results by the files' names. */
+export function attribute(logs: readonly (readonly ParsedFile[])[]): Map<string, AttributedFile> {
+  const all = logs.flat().flatMap(({ records }) => records)
+  const fileSystems = logs.flat().map(({ system }) => system)
   const isInWan = wanTest(all)
   const seen = new Set([...fileSystems, ...all.flatMap(({ system, table }) => [system, table])])
   if (seen.delete('consul-wan') || all.some(isInWan)) seen.add('consul')
 
-  return files.map((unordered, index) => {
-    const records = oldestFirst(unordered)
-    const poolOf = (record: LogRecord): LoggedSystem => {
-      const { family } = LOG_SYSTEMS[record.table]
-      const general = mostSpecific(seen, family) ?? record.table
-      // Several programs that use memberlist can run on one host, so each line needs its own pool. Any other family has
-      // one pool, even if it mixes Redis and Valkey nodes.
-      if (family !== 'memberlist') return general
-      const system = record.system ?? mostSpecific([fileSystems[index]], family) ?? general
-      if (system !== 'consul' && system !== 'consul-wan') return system
-      return isInWan(record) ? 'consul-wan' : 'consul'
-    }
-    const pools = records.map(poolOf)
-    const labelled = byProcess(records, pools)
-    const writers = byLocalAddress(labelled, pools, writersOf(labelled, pools))
-    const clocks = labelled.map(({ label, section, isExported }, at) => {
-      const { name, isMerged } = writers[at] as Attribution
-      const writer = name ?? label
-      return isMerged || isExported ? null : { id: `${pools[at]} ${section} ${writer}`, isOneHost: !!writer }
+  function poolOf(record: LogRecord, file: ParsedFile): LoggedSystem {
+    const { family } = LOG_SYSTEMS[record.table]
+    const general = mostSpecific(seen, family) ?? record.table
+    // Several programs that use memberlist can run on one host, so each line needs its own pool. Any other family has
+    // one pool, even if it mixes Redis and Valkey nodes.
+    if (family !== 'memberlist') return general
+    const system = record.system ?? mostSpecific([file.system], family) ?? general
+    if (system !== 'consul' && system !== 'consul-wan') return system
+    return isInWan(record) ? 'consul-wan' : 'consul'
+  }
+
+  const attributed = new Map<string, AttributedFile>()
+  for (const log of logs) {
+    const files = log.map((file) => {
+      const records = oldestFirst(file.records)
+      const pools = records.map((record) => poolOf(record, file))
+      return { name: file.name, pools, records: byProcess(records, pools) }
     })
-    const { steady, ...steps } = withSteadyClocks(labelled, clocks)
-    return { events: eventsOf(withPeerStartsInDoubt(steady), pools, writers), ...steps }
-  })
+    const remaining = writersOf(
+      files.flatMap(({ records }) => records),
+      files.flatMap(({ pools }) => pools),
+    )
+    for (const { name: file, pools, records } of files) {
+      const writers = byLocalAddress(records, pools, remaining.splice(0, records.length))
+      const clocks = records.map(({ label, section, isExported }, at) => {
+        const { name, isMerged } = writers[at] as Attribution
+        const writer = name ?? label
+        return isMerged || isExported
+          ? null
+          : { id: `${pools[at]} ${section} ${writer}`, isOneHost: !!writer }
+      })
+      const { steady, ...steps } = withSteadyClocks(records, clocks)
+      const events = eventsOf(withPeerStartsInDoubt(steady), pools, writers, log.at(-1)?.name ?? file)
+      attributed.set(file, { events, ...steps })
+    }
+  }
+  return attributed
 }
 
 /** Older Consul does not name the pool, but in the WAN pool a name ends in its datacenter. */
@@ -277,6 +304,7 @@ function eventsOf(
   records: readonly LogRecord[],
   pools: readonly LoggedSystem[],
   writers: readonly Attribution[],
+  log: string,
 ): LogEvent[] {
   /** For each pool, observer and subject, the last belief that each layer (memberlist, Serf, Consul) has logged. */
   const beliefs = new Map<string, Beliefs>()
@@ -317,6 +345,7 @@ function eventsOf(
       writerIs,
       durationMs,
       detail: actual === 'probe-failed' && kind === 'suspect' ? 'restated' : record.detail,
+      log,
       line,
     }
     // A host logs a verdict only once, so a repeat in a file without writers comes from a second accuser.

@@ -17,7 +17,8 @@ type Rename = (name: string) => string
 
 /** Cassandra and ScyllaDB write one member as IP, IP:PORT, HOST/IP or HOST. Returns a function that maps all of them to one. */
 export function canonicalNames(events: readonly LogEvent[]): Rename {
-  const addressOf = (name: string): string => name.slice(name.lastIndexOf('/') + 1)
+  // A label such as grep's `alder/system` has a slash too.
+  const addressOf = (name: string): string => name.replace(/^.*\/(?=\d+\.\d|\[|[\da-f]*:)/, '')
   const written = [...new Set(events.flatMap(({ subject }) => subject ?? []))]
   const byHost = new Map(
     written.filter((name) => name.includes('/')).map((name) => [name.split('/')[0], addressOf(name)]),
@@ -144,7 +145,7 @@ export function inferWriters(
       ]),
     )
     const aliases = [
-      ...(observer === null ? namesInFileName(id) : [id]),
+      ...(observer === null ? namesInFileName(id) : id.split('/')),
       ...[...new Set(own.map(({ writerAliases }) => writerAliases))].flatMap((set) => [...(set ?? [])]),
       ...new Set(disputedNames(own)),
       ...new Set(stoppedNames(own)),

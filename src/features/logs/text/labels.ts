@@ -3,6 +3,7 @@
  * writer is known only once all lines are read. Until then a line carries all its candidate labels, in a form that Loki
  * calls a stream: `{host="dock",container="web1"}`.
  */
+import { withoutRotation } from '../members/rotation.ts'
 
 const keyPattern = (name: string): RegExp =>
   new RegExp(String.raw`(?:^_?|\.|k8s_|kubernetes_)(?:${name})(?:[._]?name)?$`, 'i')
@@ -47,10 +48,6 @@ export function streamOf(pairs: readonly Pair[]): string | undefined {
   if (found.size === 0) return undefined
   return `{${[...found].map(([name, value]) => `${name}="${value}"`).join(',')}}`
 }
-
-/** Rotated files, such as consul.log.1, consul-1741000000.log and app.2026-03-04.log, have the same writer. */
-export const withoutRotation = (file: string): string =>
-  file.replace(/(?:-\d{10,19}|[.-]\d{4}-\d\d-\d\d(?:\.\d+)?)?\.log(?:[.-]\d[\w.-]*|\.gz)?$/, '')
 
 function writerIn(name: LabelName, written: string): string {
   const value = written.slice(0, 253).replace(/^\/|["\\]/g, '')

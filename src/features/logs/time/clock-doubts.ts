@@ -2,7 +2,7 @@
  * Finds the signs that hosts' clocks differ, where the number or the length of the outages depends on it. A sign shows
  * only roughly how far two clocks are apart, and not which one is wrong, so the user has to give the offsets.
  */
-import { groupBy, largest } from '../../../sim/core/lists.ts'
+import { distinct, groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent, LogLine } from '../../../sim/trace/incident.ts'
 import { EPISODE_GAP_MS, MIN_REPEAT_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
 import { hasKnownLength, isRecovery, lengthOf, type Outage, outagesOf } from '../findings/outages.ts'
@@ -88,8 +88,8 @@ const LENGTH_NOISE_MS = 4000
 function skewDoubt(reading: Reading): ClockDoubt | undefined {
   const { incident, summary } = reading
   const skews = skewsOf(incident)
-  const clocks = summary.hosts
-    .flatMap(({ member }) => {
+  const clocks = distinct(summary.hosts.map(({ member }) => member))
+    .flatMap((member) => {
       const offsetMs = skews.get(member)
       return offsetMs ? { name: incident.members[member]?.name ?? '', member, aheadMs: -offsetMs } : []
     })

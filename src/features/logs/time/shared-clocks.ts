@@ -1,14 +1,12 @@
 /** Finds the hosts whose logs show that their clocks agree, to within seconds. */
-import { groupBy } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent } from '../../../sim/trace/incident.ts'
 import { connectedComponents } from '../../../sim/trace/queries/overlay.ts'
 import { MIN_REPEAT_MS } from '../findings/accusations.ts'
 import type { Outage } from '../findings/outages.ts'
-import { withoutRotation } from '../text/labels.ts'
 
 /**
  * Returns a number for each member's clock. Two hosts have the same number if they log an outage together, or if other
- * hosts link them in that way. So do the rotated files of an unknown writer.
+ * hosts link them in that way.
  */
 export function sharedClocks({ members, events }: Incident, outages: readonly Outage[]): Map<number, number> {
   const all = [...members.keys()]
@@ -24,9 +22,6 @@ export function sharedClocks({ members, events }: Incident, outages: readonly Ou
       if (before && timeMs - before.timeMs <= MIN_REPEAT_MS) link(observer, before.observer)
     }
   }
-  const files = all.filter((member) => members[member]?.unnamed)
-  for (const rotated of groupBy(files, (member) => withoutRotation(members[member]?.name ?? '')).values())
-    for (const file of rotated) link(file, rotated[0] as number)
   const groups = connectedComponents(all, links)
   return new Map(groups.flatMap((group, clock) => group.map((member) => [member, clock])))
 }

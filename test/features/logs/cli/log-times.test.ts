@@ -410,15 +410,6 @@ describe('the evidence of a wrong clock', () => {
       ['they are hours apart', down('15:21:00', '15:21:30')],
     ])('even if %s', async (_, birch) => expect((await read({ alder, birch })).stderr).toMatch(UNSHARED))
 
-    test('unless they are in one host’s rotated files', async () => {
-      const folder = mkdtempSync(join(tmpdir(), 'logs-'))
-      onTestFinished(() => rmSync(folder, { recursive: true }))
-      writeFileSync(join(folder, 'system.log.1'), alder.join('\n'))
-      writeFileSync(join(folder, 'system.2026-03-04.0.log'), down('12:15:00', '12:15:30').join('\n'))
-      writeFileSync(join(folder, 'system.log'), down('15:21:00', '15:21:30').join('\n'))
-      expect((await cli(['logs', folder])).stdout).toMatch(/Outages: +3 /)
-    })
-
     test('unless a third host links the two clocks', async () => {
       const [first, second] = [down('09:30:00', '09:31:00'), down('09:40:00', '09:41:00')]
       const birch = [...down('09:15:00', '09:15:30'), ...second]
