@@ -1,11 +1,10 @@
 /** Finds the settings that are in force only if a condition holds. The advisor cannot evaluate one. */
 import { lineAt, withShellVariables } from './clean.ts'
-import type { Entry } from './entries.ts'
-import { type Written, withoutOverridden } from './precedence.ts'
+import { entriesWithValue, type Written, withoutOverridden } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
 import { MARK } from './scripts.ts'
 import { type Reach, reachOf } from './shell.ts'
-import { parseValue } from './values.ts'
+import { anySpellingOf } from './syntaxes.ts'
 
 /** The part of a text that a condition governs, as offsets. */
 interface Branch {
@@ -59,13 +58,12 @@ function branchesOf(text: string): Branch[] {
 
 /** Returns the offsets in `text` of the keys that give a setting its value. */
 function placesOf(written: Written, text: string): number[] {
-  const { system, setting } = written
   const lineStarts = [0, ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1)]
-  const name = setting.key.replace(/[_-]/g, '[._-]?')
-  const numberIn = (entry?: Entry): number | null => parseValue(system, setting, entry?.text.trim() ?? '')
+  const name = anySpellingOf(written.setting.key)
   // A flag in a branch overrides the file only if the condition holds, and so does a later line.
-  const entries = withoutOverridden(written, [])
-  const lines = entries.filter((one) => numberIn(one) === numberIn(entries.at(-1))).map(({ line }) => line)
+  const lines = entriesWithValue({ ...written, entries: withoutOverridden(written, []) }).map(
+    ({ line }) => line,
+  )
   return [...new Set(lines)]
     .sort((a, b) => a - b)
     .flatMap((line) => {
@@ -95,12 +93,13 @@ function findFirst(
     const reach = reachAt(outside)
     if (reach === 'always') continue
     if (reach === 'unreadable') return [{ code: 'script', ...at }]
-    // A message may name the setting before the command that is meant to set it.
-    const place = outside.find((one) => reachAt([one]) !== 'mentioned')
-    if (place === undefined) return [{ code: 'mentioned', ...at }]
+    // A message may name the setting before or after the command that is meant to set it.
+    const isFirstMention = outside.length > 1 && reachAt(outside.slice(0, 1)) === 'mentioned'
+    const place = outside.at(isFirstMention ? -1 : 0) as number
+    const reason = outside.length > 1 ? reachAt([place]) : reach
     const there = { ...at, line: lineAt(text, place) }
-    const isReplaced = reachAt([place]) === 'replaced'
-    return [isReplaced ? { code: 'replaced', ...there } : { code: 'conditional', ...there, isInScript: true }]
+    if (reason === 'mentioned' || reason === 'replaced') return [{ code: reason, ...there }]
+    return [{ code: 'conditional', ...there, isInScript: true }]
   }
   return []
 }

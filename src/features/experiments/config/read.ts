@@ -22,6 +22,7 @@ import { namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
 import { findTemplated } from './templates.ts'
 import {
+  findCommentInGrep,
   findEdit,
   findEnvFile,
   findFlagInExpression,
@@ -177,9 +178,9 @@ export function readConfig(input: string, chosenId?: string): Config {
     )
   if (errors.every(({ code }) => code === 'placeholder'))
     errors.push(...findNodeWithout(written, { ...source, parts }))
-  // An editor's expression is no setting, so the errors from reading it as one would mislead.
-  const edit = findEdit(detected, written, text)
-  if (edit) errors.splice(0, Infinity, edit)
+  // These only look like settings, so any other error may come from reading them as such.
+  const lookalike = findEdit(detected, written, text) ?? findCommentInGrep(written, code)
+  if (lookalike) errors.splice(0, Infinity, lookalike)
   const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)
   if (mayBeTempo && !isNamed && lacksTempoSetting(ofLoki)) {
     const line =

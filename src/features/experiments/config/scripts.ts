@@ -16,9 +16,12 @@ export interface Script {
   readonly sequel?: readonly Statement[]
 }
 
+/** These pass on their arguments or their input. Scripts often define a function such as `log` for their messages. */
+export const PRINTERS = 'echo|printf|cat|tee|logger|log|log_[a-z]{1,10}|info|warn'
 /** A text without any of these runs from top to bottom, and only sets things. */
-const CONTROL =
-  /&&|\|\||\(\s?\)|\b(?:then|do|case|function|exit|exec|return|unset|echo|printf|logger)\b|<<[^:]/
+const CONTROL = new RegExp(
+  String.raw`&&|\|\||\(\s?\)|\b(?:then|do|case|function|exit|exec|return|unset)\b|(?<![\w./-])(?:${PRINTERS}) `,
+)
 /** Shows that a text is a script, even if it has a syntax error. */
 const SHELL_SIGNS = [
   /^#!.*sh\b/,
@@ -65,21 +68,39 @@ export function scriptsIn(text: string): Script[] {
 }
 
 function scriptsInDockerfile(code: string): Script[] {
-  const instructions = [...code.matchAll(WHOLE_INSTRUCTION)]
+  const instructions = inUsedStages([...code.matchAll(WHOLE_INSTRUCTION)])
   const lastOf = new Map(instructions.map(([, name], index) => [name, index]))
+  let steps: (readonly Statement[])[] | undefined
   const scripts = instructions.flatMap(([, name, body = ''], index) => {
     // An image has only its last command, even if another stage has one too.
     if ((name === 'CMD' || name === 'ENTRYPOINT') && lastOf.get(name) !== index) return []
     const found = scriptsIn(body.replace(/^<<.*\n([\s\S]*)\n\w+$/, '$1'))
     if (name !== 'RUN' || found.length === 0) return found
-    const sequel = instructions.slice(index + 1).flatMap(statementsOfStep)
+    steps ??= instructions.map(statementsOfStep)
+    const sequel = steps.slice(index + 1).flat()
     return found.map((script) => ({ ...script, isBuildStep: true, sequel }))
   })
   return [...scripts, ...scriptsIn(code.replace(WHOLE_INSTRUCTION, ''))]
 }
 
-function statementsOfStep([, name, body = '']: RegExpExecArray): readonly Statement[] {
-  const source = name === 'COPY' || name === 'ADD' ? `cp ${body}` : name === 'RUN' ? body : ''
+/** An image consists of the last stage, and of those that it builds on or copies from. */
+function inUsedStages(instructions: readonly RegExpExecArray[]): RegExpExecArray[] {
+  const starts = instructions.flatMap(([, name], index) => (name === 'FROM' || index === 0 ? index : []))
+  const stages = starts.map((start, index) => instructions.slice(start, starts[index + 1]))
+  const used = new Set([String(stages.length - 1)])
+  const kept = [...stages.entries()].reverse().flatMap(([index, stage]) => {
+    const [, alias = ''] = / as (\S+)/i.exec(stage[0]?.[0] ?? '') ?? []
+    if (!used.has(String(index)) && !used.has(alias)) return []
+    for (const [text] of stage) used.add(/(?:^FROM (?:--\S+ )*|from=)([^\s,]+)/.exec(text)?.[1] ?? 'scratch')
+    return [stage]
+  })
+  return kept.reverse().flat()
+}
+
+/** Returns what an instruction does to the image's files. A copy from another stage may be of the marked file itself. */
+function statementsOfStep([whole, name, body = '']: RegExpExecArray): readonly Statement[] {
+  const isCopy = (name === 'COPY' || name === 'ADD') && !whole.includes('--from=')
+  const source = isCopy ? `cp ${body}` : name === 'RUN' ? body : ''
   return isTooComplex(source) ? [] : parse(source).commands
 }
 

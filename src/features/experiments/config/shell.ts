@@ -4,7 +4,7 @@
  * setting, or that writes it to a file which is then replaced.
  */
 import { type AndOr, type Command, type For, forEachChild, type Redirect, type SyntaxNode } from 'unbash'
-import { isLineOfOtherFile, isMarked, MARK, type Script, scriptsIn } from './scripts.ts'
+import { isLineOfOtherFile, isMarked, MARK, PRINTERS, type Script, scriptsIn } from './scripts.ts'
 
 /** If a setting has several places, the first of these that applies to one of them counts. */
 const REACHES = ['always', 'unreadable', 'replaced', 'mentioned', 'not-always'] as const
@@ -22,8 +22,7 @@ const STEPS = new Set(
 )
 /** A variable alone, as in `$DEV && …`, holds `true` or `false`. */
 const TEST = /^(?:(?:\[|test|[ef]?grep|which|command -v|(?:is|has)_\w+)(?: |$)|\$\{?\w+\}?$)/
-/** These pass on their arguments or their input. Scripts often define a function such as `log` for their messages. */
-const PRINTER = /^(?:echo|printf|cat|tee|logger|log(?:_\w+)?|info|warn)$/
+const PRINTER = new RegExp(`^(?:${PRINTERS})$`)
 /** The script's own path, which an entrypoint passes to `exec` to start again as another user. */
 const SELF = /^\$\{?(?:0|BASH_SOURCE(?:\[0\])?)\}?$/
 const ASSIGNED = /^(?:(?:export|readonly) )?(\w+)(\+)?=/
@@ -244,17 +243,26 @@ const isToStderr = (node: SyntaxNode): boolean =>
 function filesWrittenBy(node: SyntaxNode): { path: string; appends: boolean }[] {
   if (node.type !== 'Command' && node.type !== 'Redirected') return []
   const [name = '', ...args] = wordsOf(node)
-  const operands = args.filter((arg) => !arg.startsWith('-'))
-  const paths = name === 'tee' ? operands : /^(?:cp|mv|install)$/.test(name) ? operands.slice(-1) : []
   const appends = name === 'tee' && args.some((arg) => /^(?:-a|--append)$/.test(arg))
   const redirected = node.redirects.flatMap((one) =>
     one.type === 'Redirect' && /^&?>[>|]?$/.test(one.operator) && isStdout(one)
       ? { path: one.target?.value ?? '', appends: one.operator.endsWith('>>') }
       : [],
   )
-  return [...paths.map((path) => ({ path, appends })), ...redirected]
+  return [...targetsOf(name, args).map((path) => ({ path, appends })), ...redirected]
     .filter(({ path }) => !/^\/dev\/|\.log$/.test(path))
     .map((file) => ({ ...file, path: file.path.replace(/^\.\/|[{}]/g, '') }))
+}
+
+/** Returns the files that a command's arguments tell it to write. The target of a copy may be a folder. */
+function targetsOf(name: string, args: readonly string[]): string[] {
+  const operands = args.filter((arg) => !arg.startsWith('-'))
+  if (name === 'tee') return operands
+  if (name === 'curl' || name === 'wget')
+    return args.filter((_, index) => /^-\w*o$/i.test(args[index - 1] ?? ''))
+  if (!['cp', 'mv', 'install'].includes(name)) return []
+  const target = operands.pop()?.replace(/\/$/, '') ?? ''
+  return [target, ...operands.map((source) => `${target}/${source.split('/').at(-1)}`)]
 }
 
 function substitutionIn(node: SyntaxNode): string {

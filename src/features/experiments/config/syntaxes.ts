@@ -76,6 +76,9 @@ export const neighboursOf = ({ id }: System): readonly string[] => SYNTAXES[id]?
 /** Spells a key of Loki's `memberlist` block as its flag does. */
 export const flagKeyOf = (key: string): string => key.replace('pull_push', 'pullpush').replaceAll('_', '-')
 
+/** Returns a pattern for a name with any separators between its words, or none. Match it without regard to case. */
+export const anySpellingOf = (name: string): string => name.replace(/[._-]/g, '[._-]?')
+
 export function isEntryOf({ id }: System, { key }: Pick<Setting, 'key'>, { path }: Entry): boolean {
   return path.endsWith(key) && (SYNTAXES[id]?.parent.test(path.slice(0, -key.length)) ?? false)
 }
@@ -96,7 +99,7 @@ const SEPARATORS = [
   /[ \t]+(?:\\\n\s*)?/,
 ].map(({ source }) => source)
 /** HOCON allows a space before the unit. */
-const VALUE = /[^\s"'\],;\\}]+(?: (?:[mnu]?s|[mhd]|milli\w*|seconds?|minutes?)\b)?/.source
+const VALUE = /[^\s"'`\],;\\})&]+(?: (?:[mnu]?s|[mhd]|milli\w*|seconds?|minutes?)\b)?/.source
 /** The rest of `5 * 1000`, `15,000` or `15 000`. With it, the value is refused instead of being cut short. */
 const REST = /,\d+| \d{3}\b| +[-+*/] +[\w(]| +\*[\w(]/.source
 /** Finding a match's line takes a pass over the text. */
@@ -117,7 +120,7 @@ export function findByName({ id }: System, { key }: Pick<Setting, 'key'>, code: 
 
 /** Finds the values of all names that end in `path`, in any spelling. */
 export function findEnding(path: string, code: string): readonly Entry[] {
-  const name = path.replace(/[._-]/g, '[._-]?')
+  const name = anySpellingOf(path)
   const pattern = `(?<=^|[^a-z]|-D|\\\\n)${name}(?=["']?(${SEPARATORS.join('|')})["']?(${VALUE}(?:${REST})?)?)`
   const matches = [...code.matchAll(new RegExp(pattern, 'gim'))].filter(
     ([, , text]) => text !== undefined && !text.startsWith('${?'),

@@ -98,13 +98,14 @@ export function findEdit(
 ): ConfigError | undefined {
   // Within an expression, `#` starts no comment.
   const code = text.replace(/^[ \t]*#.*/gm, '')
-  const edits = [...code.matchAll(EDITOR)].filter(([command]) => /^\w+\s/.test(command))
+  const edits = [...code.matchAll(EDITOR)].filter(([command]) => /^(?:sed\s|perl\s|awk\s.*>)/s.test(command))
   for (const system of systems)
     for (const setting of system.settings) {
       const values = written.flatMap((one) => (one.setting === setting ? one.entries : []))
       const texts = new Set(values.map((one) => one.text))
-      // A pattern may leave out the start of a long name.
-      const name = new RegExp(setting.key.split(/[_-]/).slice(-2).join('[_-]'))
+      // A pattern may have only the first or the last words of a long name.
+      const words = setting.key.replace(/^cluster-/, '').split(/[_-]/)
+      const name = new RegExp([words.slice(0, 2), words.slice(-2)].map((two) => two.join('[_-]')).join('|'))
       const edit = edits.find(
         ([command]) =>
           name.test(command) ||
@@ -113,6 +114,17 @@ export function findEdit(
       if (edit) return { code: 'edited', line: lineAt(code, edit.index), system, setting }
     }
   return undefined
+}
+
+/** A comment after the file's name or the line's number, as grep prints it. */
+const COMMENT_IN_GREP = /^(?:\S{1,300}\.(?:conf|ya?ml|hcl)[:-](?:\d+[:-])?|\d+[:-])[ \t]*(?:#|\/\/)/
+
+/** Finds a setting that is commented out, although the line does not start like a comment. */
+export function findCommentInGrep(written: readonly Written[], code: string): ConfigError | undefined {
+  const lines = code.split('\n')
+  const entries = written.flatMap((one) => one.entries)
+  const entry = entries.find(({ line }) => COMMENT_IN_GREP.test(lines[line - 1] ?? ''))
+  return entry && { code: 'grep', line: entry.line }
 }
 
 /** As in redis.conf and HOCON. */

@@ -342,3 +342,10 @@ test.each([
 test('a condition inside a string still governs the rest of it', () => {
   expect(outcome('sh -c "redis-cli ping || redis-server --cluster-node-timeout 5000"')).toBe('conditional@1')
 })
+
+test.each([
+  ['412:# cluster-node-timeout 5000', 'grep@1'],
+  ['a/redis.conf:412:cluster-node-timeout 9000\nb/redis.conf:412:# cluster-node-timeout 5000', 'grep@2'],
+  ['a/cassandra.yaml:# phi_convict_threshold: 12', 'grep@1'],
+  ['411-# The node timeout\n412:cluster-node-timeout 5000', 'redis 5000'],
+])('the output of grep %j gives %s', (text, expected) => expect(outcome(text)).toBe(expected))

@@ -30,6 +30,9 @@ describe('Compose', () => {
     ['a client', service('init', '<<: *node', 'command: redis-cli --cluster create a:6379 --cluster-yes')],
     ['a script', service('init', 'image: redis:8', 'entrypoint: /create-cluster.sh')],
     ['a cache', service('cache', 'image: redis:8', 'command: redis-server --appendonly yes')],
+    ['a cache without cluster mode', service('cache', 'command: redis-server a.conf --cluster-enabled no')],
+    ['an application', service('app', 'image: shop', 'environment: [REDIS_NODES=a:6379]')],
+    ['a client of Bitnami’s', service('init', 'image: bitnami/redis-cluster', 'command: redis-cli ping')],
     ['an exporter', service('metrics', 'image: oliver006/redis_exporter', 'command: --is-cluster')],
   ])('an anchor’s setting is read beside %s', (_, other) => {
     expect(outcome(anchor + compose(first, other))).toBe('9000')
@@ -60,17 +63,19 @@ describe('Compose', () => {
   test.each([
     ['redis:8', `command: ${NODE}`, `command: >\n      ${NODE}\n      ${TIMEOUT}`, '9000'],
     ['prom/alertmanager:v0.28.0', 'restart: always', 'command: [--cluster.probe-interval=2s]', '2000'],
+    ['${IMAGE}', 'command: -config.file=a -target=read', 'command: -memberlist.gossip-nodes=5', '5'],
+    ['shop', 'command: --cluster-enabled yes', `command: --cluster-enabled yes ${TIMEOUT}`, '9000'],
     ['grafana/loki:3', 'command: -target=read', 'command: -target=write -memberlist.gossip-nodes=5', '5'],
     ['hashicorp/consul', 'command: agent', `command: agent -server\n    environment:\n      ${HCL}`, '6'],
     [
       'bitnami/cassandra',
-      'environment: [CASSANDRA_SEEDS=a]',
+      'restart: always',
       'environment: [CASSANDRA_SEEDS=a, CASSANDRA_CFG_YAML_PHI_CONVICT_THRESHOLD=12]',
       '12',
     ],
     [
       'shop',
-      'environment:\n      JAVA_OPTS: -Dakka.cluster.roles.0=web',
+      'restart: always',
       'environment:\n      JAVA_OPTS: -Dakka.cluster.failure-detector.threshold=12',
       '12',
     ],
@@ -79,6 +84,29 @@ describe('Compose', () => {
       compose(service('a', `image: ${image}`, set), service('b', 'hostname: b', `image: ${image}`, second))
     expect(outcome(withSecond(set))).toBe(value)
     expect(outcome(withSecond(without))).toBe('some-nodes: hostname: b')
+  })
+
+  test('a file in an anchor’s variable reaches only the services that use the anchor', () => {
+    const base = `x-a: &a\n  environment:\n    ${HCL}\n`
+    const agent = (name, ...lines) => service(name, `hostname: ${name}`, 'command: consul agent', ...lines)
+    expect(outcome(base + compose(agent('a', '<<: *a'), agent('b', '<<: *a')))).toBe('6')
+    expect(outcome(base + compose(agent('a', '<<: *a'), agent('b')))).toBe('some-nodes: hostname: b')
+  })
+
+  test('a client of Cassandra is no node', () => {
+    const node = service('a', 'image: cassandra', 'environment: [CASSANDRA_PHI_CONVICT_THRESHOLD=12]')
+    const init = service('init', 'image: cassandra', 'command: cqlsh a -f schema.cql')
+    const app = service('app', 'image: shop', 'environment: [CASSANDRA_SEEDS=a]')
+    expect(outcome(compose(node, init, app))).toBe('12')
+  })
+
+  test('of many services, the one without the setting is named', () => {
+    const many = (odd?) =>
+      Array.from({ length: 30 }, (_, index) =>
+        service(`n${index}`, `hostname: n${index}`, `command: ${NODE} ${index === odd ? '' : TIMEOUT}`),
+      )
+    expect(outcome(compose(...many()))).toBe('9000')
+    expect(outcome(compose(...many(7)))).toBe('some-nodes: hostname: n7')
   })
 
   test('a file that all may read supplies what a flag does not', () => {
@@ -116,6 +144,15 @@ spec:
     expect(outcome(set('ingester', flag) + set('querier'))).toBe('some-nodes: - name: querier')
   })
 
+  test('a sidecar that names the system is no node', () => {
+    const pod = `containers:
+  - image: prom/alertmanager
+    args: [--cluster.probe-interval=2s]
+  - image: configmap-reload
+    args: [--volume-dir=/etc/alertmanager, --webhook-url=http://localhost:9093]`
+    expect(outcome(pod)).toBe('2000')
+  })
+
   test('a ConfigMap serves them all', () => {
     const file = 'kind: ConfigMap\ndata:\n  mimir.yaml: |\n    memberlist:\n      gossip_nodes: 5\n'
     expect(outcome(set('ingester') + set('querier') + file)).toBe('5')
@@ -130,6 +167,8 @@ describe('commands', () => {
     [`ARGS="${TIMEOUT}"\nALL="\${ARGS} --port 7000"\n${NODE} $ALL &\n`, NODE],
     [`redis-server $COMMON ${TIMEOUT} &\n`, 'redis-server $COMMON --port 7001'],
     [`[Service]\nExecStart=/usr/bin/${NODE} ${TIMEOUT}\n[Service]\n`, `ExecStart=/usr/bin/${NODE}`],
+    [`$BIN --cluster-enabled yes ${TIMEOUT} &\n`, '$BIN --cluster-enabled yes'],
+    ['docker run -e CASSANDRA_PHI_CONVICT_THRESHOLD=12 cassandra:5\n', 'docker run cassandra:5'],
     ['./alertmanager --cluster.probe-interval=2s &\n', './alertmanager --cluster.peer=a:9094'],
     ['java -Dakka.cluster.failure-detector.threshold=12 -jar a.jar &\n', 'java -Dakka.port=2 -jar a.jar'],
   ])('after %j, %j is refused', (before, other) => {
@@ -150,6 +189,8 @@ describe('commands', () => {
     `ARGS="--cluster-enabled yes ${TIMEOUT}"\nredis-server a.conf $ARGS &\nredis-server b.conf \${ARGS}`,
     'export REDIS_CLUSTER_NODE_TIMEOUT=9000\nredis-server a.conf &\nredis-server b.conf',
     'echo "cluster-node-timeout 9000" > a.conf\nredis-server a.conf --port 1 &\nredis-server a.conf --port 2',
+    `cp src/redis-server $BIN\npkill -f "redis-server a.conf"\nredis-server a.conf ${TIMEOUT}`,
+    `${NODE} ${TIMEOUT} &\n`.repeat(30),
     `cp redis.conf a.conf\necho "Starting redis-server a.conf"\nredis-server a.conf ${TIMEOUT}`,
     `redis-server --version\n${NODE} ${TIMEOUT}\nredis-cli --cluster create a:1 b:2\npkill redis-server`,
     `- command: >\n    redis-server a.conf\n    --cluster-enabled yes\n    ${TIMEOUT}`,
@@ -161,11 +202,25 @@ describe('the files of several nodes', () => {
   const timeout = 'cluster-node-timeout 9000'
 
   test('each needs the setting', () => {
-    expect(outcome(file(7000, timeout) + file(7001, timeout))).toBe('9000')
+    expect(outcome(file(7000, timeout).repeat(30))).toBe('9000')
     expect(outcome(file(7000, timeout) + file(7001))).toBe('some-nodes: cluster-enabled yes')
     expect(outcome('cluster_name: a\nphi_convict_threshold: 12\n---\ncluster_name: a # 2')).toBe(
       'some-nodes: cluster_name: a # 2',
     )
+  })
+
+  test('Consul’s files may be those of one node or of several', () => {
+    const server = '==> a.hcl <==\ndata_dir = "/a"\ngossip_lan { suspicion_mult = 6 }\n==> b.hcl <==\n'
+    expect(outcome(`${server}server = true`)).toBe('6')
+    expect(outcome(`${server}data_dir = "/b"`)).toBe('some-nodes: data_dir = "/b"')
+  })
+
+  test('the clients of Consul’s chart need their own copy', () => {
+    const extra = '  extraConfig: |\n    {"gossip_lan": {"suspicion_mult": 6}}\n'
+    const values = (isEnabled) => `server:\n${extra}client:\n  enabled: ${isEnabled}\n`
+    expect(outcome(values(false))).toBe('6')
+    expect(outcome(values(true) + extra)).toBe('6')
+    expect(outcome(values(true))).toBe('some-nodes: enabled: true')
   })
 
   test('a line that one file repeats is no second node', () => {

@@ -77,6 +77,8 @@ check('a variable', {
   read: [
     `${ASSIGN}\nif ${DEV}; then ARGS="$ARGS --loglevel debug"; fi\n${RUN}`,
     `ARGS="$ARGS --${LINE}"\nif ${DEV}; then echo dev; fi\nARGS="$ARGS $EXTRA"`,
+    `ARGS=(--port 7000)\nARGS+=(--${LINE})\nexec redis-server "\${ARGS[@]}"`,
+    `${START}&`,
     `BASE="--${LINE}"\nARGS="$BASE --port 7000"\nexec ${RUN}`,
   ],
   refused: [
@@ -156,6 +158,7 @@ check(
       `echo ${TIP} | tee -a setup.log\nredis-server`,
       `{\n  echo ${TIP} >&2\n  echo "port 7000"\n} > redis.conf`,
       `log() { echo "$1"; }\nlog ${TIP}\nredis-server`,
+      `log ${TIP}\nredis-server`,
       `cat <<EOF\nUsage: start.sh --${LINE}\nEOF\nredis-server`,
       `docker run redis sh -c 'echo ${TIP}; redis-server'`,
       `grep -q "${LINE}" redis.conf && ${RUN}`,
@@ -187,6 +190,8 @@ check(
       `cat > $dir/redis.conf <<EOF\n${LINE}\nEOF\ncat > "\${dir}/redis.conf" <<EOF\nport 7000\nEOF`,
       `echo "${LINE}" | sudo tee redis.conf\necho "port 7000" | sudo tee redis.conf`,
       `${WRITE}\nenvsubst < redis.conf > new\nmv -f new redis.conf`,
+      `${WRITE}\ncurl -fsSLo redis.conf "$URL"`,
+      `FROM redis\nRUN echo "${LINE}" > /etc/redis.conf\nCOPY conf/redis.conf /etc/`,
       `FROM redis\nRUN ${WRITE}\nRUN echo "port 7000" > redis.conf`,
       `FROM redis\nRUN ${WRITE}\nCOPY --chown=redis redis.conf ./redis.conf`,
     ],
@@ -202,6 +207,7 @@ describe('an edit', () => {
     [`sed -i \\\n  -e 's/^port.*/port 7000/' \\\n  -e 's/^cluster-node-timeout.*/${LINE}/' redis.conf`, 1],
     [`${WRITE}\nsed -i s/9000/8000/ redis.conf\n${RUN}`, 2],
     [`${WRITE}\nperl -pi -e 's/node-timeout \\d+/node-timeout 8000/' redis.conf`, 2],
+    [`phi_convict_threshold: 12\n#!/bin/sh\nsed -i 's/^phi_convict/# &/' cassandra.yaml`, 3],
     [`${LINE}\n#!/bin/sh\nsed -i '/^cluster-node-timeout/d' /etc/redis.conf`, 3],
     [
       `sed -i 's/^[ #]*phi_convict_threshold:.*/phi_convict_threshold: 12/' cassandra.yaml\nnum_tokens: 16`,
@@ -219,6 +225,7 @@ describe('an edit', () => {
     `sed -i "s/IP/$IP/" nodes.conf && ${START}`,
     `redis-server --cluster-announce-ip $(hostname -i | awk '{print $1}') --${LINE}`,
     `sh -c "sed -i s/a/b/ nodes.conf"\nsh -c "${START}"`,
+    `${WRITE}\nawk '/cluster-node-timeout/ {print $2}' redis.conf`,
     `apt-get install -y sed\n${START}`,
   ])('of something else in %j does no harm', (text) => expect(outcome(text)).toBe('9000'))
 })
@@ -254,6 +261,9 @@ check('another file', {
     `FROM redis\nRUN fetch-module \\\n  # A comment\n  && ${APPEND}\nCMD ["redis-server"]`,
     'services:\n  a:\n    command: >\n      redis-server --cluster-node-timeout\n      9000 --appendonly yes',
     `FROM redis\nCMD redis-server\nCMD ${START}`,
+    `FROM redis AS base\nRUN ${APPEND}\nFROM base AS dev\nRUN true\nFROM base\nCMD redis-server`,
+    `FROM alpine as conf\nRUN ${WRITE}\nFROM redis\nCOPY --from=conf redis.conf redis.conf`,
+    `FROM alpine\nRUN ${WRITE}\nFROM redis\nCOPY --from=0 redis.conf /etc/`,
     `FROM redis\nRUN exit 0\nRUN ${APPEND}`,
     `a:\n  command: sh -c "exit 0"\nb:\n  command: >\n    sh -c "IP=$$(hostname -i) &&\n    ${START}"`,
     `[Service]\nDescription=Redis (it's clustered)\nExecStart=/bin/sh -c 'cd /data && exec ${START}'`,
@@ -269,6 +279,7 @@ check('another file', {
   refused: [
     `FROM redis\nRUN fetch-module && ${APPEND}; echo done`,
     `FROM redis\nRUN fetch-module && ${APPEND} || true`,
+    `FROM redis AS base\nFROM base AS dev\nRUN ${APPEND}\nFROM base\nCMD redis-server`,
     `FROM redis AS test\nCMD ${START}\nFROM redis\nCMD redis-server`,
     `runcmd:\n  - [ -f /etc/slow ] && ${START}`,
     `[Service]\nDescription=Redis (it's clustered)\nExecStart=/bin/sh -c 'probe || ${START}'`,

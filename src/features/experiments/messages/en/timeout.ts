@@ -100,6 +100,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
           'the included file may change the settings. Replace this line with that file’s contents, or delete it if the file has no gossip settings.',
         detector:
           'this selects a failure detector that is not modelled. To get advice for the default, φ accrual, delete the line.',
+        grep: 'this setting is commented out in the file that grep searched, so it is not in force. Give the file itself.',
         operator:
           'this operator sets cluster-node-timeout itself, whatever spec.config says. Give the output of CONFIG GET cluster-node-timeout instead.',
         template:
@@ -124,17 +125,17 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       conditional: (line: number, key: string): string =>
         `Line ${line}: ${key} is set only if a condition holds. Remove the condition if it holds, and the setting if it does not.`,
       skipped: (line: number, key: string): string =>
-        `Line ${line}: the script may skip ${key}. It depends on a branch, a function, a loop, a chain with && or ||, or an earlier exit, return or exec. Give only the commands that run on your nodes, each on its own line.`,
+        `Line ${line}: the script may skip ${key}. It depends on a branch, a function, a loop, a chain with && or ||, a build stage, or an earlier exit, return or exec. Give only the commands that run on your nodes, each on its own line.`,
       script: (line: number, key: string): string =>
         `Line ${line}: the script around ${key} has a syntax error or is too complex to follow. Give only the commands that run on your nodes.`,
       mentioned: (line: number, key: string): string =>
         `Line ${line}: this command only prints ${key} or tests for it. Delete the line, or give the file or the command that sets it.`,
       replaced: (line: number, key: string): string =>
-        `Line ${line}: a later command overwrites the file to which ${key} is written. Give the file as it is when the node starts.`,
+        `Line ${line}: a later command may overwrite the file to which ${key} is written. Give the file as it is when the node starts.`,
       edited: (line: number, key: string): string =>
         `Line ${line}: this command may change ${key}, and the advisor does not run it. Give the file as it is when the node starts.`,
       someNodes: (line: number, other: number, key: string): string =>
-        `Line ${line}: this node does not get the ${key} of line ${other}. The advisor simulates nodes with equal settings, so give only the nodes that you want advice on.`,
+        `Line ${line}: nothing shows that this node gets the ${key} of line ${other}. The advisor simulates nodes with equal settings, so give only the nodes that you want advice on.`,
       misspelt: (line: number, name: string, key: string): string =>
         `Line ${line}: ${name} was not read. Did you mean ${key}? Correct the name, or delete the line.`,
       placeholder: (line: number, key: string): string =>

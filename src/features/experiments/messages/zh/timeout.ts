@@ -71,6 +71,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         include:
           '被包含的文件可能改变这些设置。请用该文件的内容替换此行；如果其中没有 Gossip 设置，请删除此行。',
         detector: '此处选用的故障检测器不在模拟范围内。如需针对默认的 φ 累积检测器的建议，请删除此行。',
+        grep: '在 grep 搜索的文件中，此设置已被注释掉，因此不生效。请提供文件本身。',
         operator:
           '无论 spec.config 如何设置，此 Operator 都会自行设定 cluster-node-timeout。请改为提供 CONFIG GET cluster-node-timeout 的输出。',
         template: '模板可能在此处写入 Gossip 设置。请提供模板生成的文件，或把此行替换为实际使用的设置。',
@@ -92,17 +93,17 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       conditional: (line, key) =>
         `第 ${line} 行：只有条件成立时才会设置 ${key}。如果条件成立，请去掉该条件；否则请删除此设置。`,
       skipped: (line, key) =>
-        `第 ${line} 行：脚本可能会跳过 ${key}。它取决于分支、函数、循环、&& 或 || 命令链，或前面的 exit、return 或 exec。请只提供节点上实际执行的命令，每行一条。`,
+        `第 ${line} 行：脚本可能会跳过 ${key}。它取决于分支、函数、循环、&& 或 || 命令链、构建阶段，或前面的 exit、return 或 exec。请只提供节点上实际执行的命令，每行一条。`,
       script: (line, key) =>
         `第 ${line} 行：${key} 所在的脚本有语法错误，或过于复杂而无法分析。请只提供节点上实际执行的命令。`,
       mentioned: (line, key) =>
         `第 ${line} 行：此命令只是输出或检查 ${key}。请删除此行，或提供实际设置它的文件或命令。`,
       replaced: (line, key) =>
-        `第 ${line} 行：写入 ${key} 的文件会被后面的命令覆盖。请提供节点启动时该文件的实际内容。`,
+        `第 ${line} 行：写入 ${key} 的文件可能会被后面的命令覆盖。请提供节点启动时该文件的实际内容。`,
       edited: (line, key) =>
         `第 ${line} 行：此命令可能会修改 ${key}，而这里不会执行它。请提供节点启动时该文件的实际内容。`,
       someNodes: (line, other, key) =>
-        `第 ${line} 行：此节点没有第 ${other} 行的 ${key}。模拟时所有节点的设置都相同，因此请只提供需要建议的那些节点的配置。`,
+        `第 ${line} 行：文本没有表明此节点也使用第 ${other} 行的 ${key}。模拟时所有节点的设置都相同，因此请只提供需要建议的那些节点的配置。`,
       misspelt: (line, name, key) =>
         `第 ${line} 行：未读取 ${name}。是否应为 ${key}？请更正名称，或删除此行。`,
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,

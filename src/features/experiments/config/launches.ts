@@ -1,0 +1,62 @@
+/** Lists what a text starts: the containers of Compose or Kubernetes, and the commands of a script or a unit file. */
+import type { Entry } from './entries.ts'
+
+/** The entries of a service in Compose or of a container in Kubernetes. The first is the mapping itself. */
+export type Container = readonly [Entry, ...Entry[]]
+
+const isUnder = (path: string, parent: string): boolean => `${path}.`.startsWith(`${parent}.`)
+/** Spells a list of arguments and a quoted command line alike. */
+const oneLine = (text: string): string => text.replace(/[\s\\"',[\]]+/g, ' ').trim()
+
+export function containersIn(entries: readonly Entry[]): Container[] {
+  const containers: Container[] = []
+  let current: [Entry, ...Entry[]] | undefined
+  for (const entry of entries) {
+    const { path, within = '', mapping } = entry
+    const isService = mapping?.keys.length === 2 && path === `services.${mapping.keys[1]}`
+    const isListed = mapping?.keys.length === 0 && /(?:^|\.)containers$/.test(path)
+    if (isService || isListed) {
+      current = [entry]
+      containers.push(current)
+    } else if (current && (isUnder(path, current[0].path) || isUnder(within, current[0].path)))
+      current.push(entry)
+    else current = undefined
+  }
+  // A service that extends another inherits what it does not replace.
+  return containers.filter((own) => !textOf(own, 'extends') || textOf(own, 'command'))
+}
+
+/** Returns what a container has under these keys as one line. A nested value follows the rest of its path. */
+export function textOf([root, ...entries]: Container, ...keys: readonly string[]): string {
+  const values = keys.flatMap((key) => {
+    const parent = `${root.path}.${key}`
+    const own = entries.filter(({ path }) => isUnder(path, parent))
+    return own.map(({ path, text }) => `${path.slice(parent.length + 1)} ${text}`)
+  })
+  return oneLine(values.join(' '))
+}
+
+/** Spells a container as a command line, with its image as the program. */
+export const commandLineOf = (container: Container): string =>
+  textOf(container, 'image', 'entrypoint', 'command', 'args', 'environment', 'env')
+
+export interface Command {
+  readonly text: string
+  readonly line: number
+  readonly lastLine: number
+}
+
+/** A line goes on after a backslash, and before a flag, as in a list of arguments. */
+const END_OF_COMMAND = /(?<!\\)\n(?![ \t]*(?:- +)?["']?--?[a-z])|(?<=\s)&&?|&&|;/gi
+
+/** No shell's parser would do, because the text may as well be a unit file, a playbook or a list of processes. */
+export function commandsIn(code: string): Command[] {
+  let [start, line] = [0, 1]
+  return [...`${code}\n`.matchAll(END_OF_COMMAND)].map(({ 0: end, index }) => {
+    const text = code.slice(start, index)
+    const command = { text: oneLine(text), line, lastLine: line + text.split('\n').length - 1 }
+    start = index + end.length
+    line = command.lastLine + Number(end === '\n')
+    return command
+  })
+}
