@@ -83,12 +83,14 @@ export function attribute(logs: readonly (readonly ParsedFile[])[]): Map<string,
       const pools = records.map((record) => poolOf(record, file))
       return { name: file.name, pools, records: byProcess(records, pools) }
     })
-    const remaining = writersOf(
+    const ofLog = writersOf(
       files.flatMap(({ records }) => records),
       files.flatMap(({ pools }) => pools),
     )
+    let start = 0
     for (const { name: file, pools, records } of files) {
-      const writers = byLocalAddress(records, pools, remaining.splice(0, records.length))
+      const writers = byLocalAddress(records, pools, ofLog.slice(start, start + records.length))
+      start += records.length
       const clocks = records.map(({ label, section, isExported }, at) => {
         const { name, isMerged } = writers[at] as Attribution
         const writer = name ?? label

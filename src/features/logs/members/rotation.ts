@@ -2,9 +2,12 @@
 import { groupBy } from '../../../sim/core/lists.ts'
 import type { LogTime } from '../time/time.ts'
 
+/** A date or a Unix time, perhaps with a counter. */
+const DATE = String.raw`(?:\d{10,19}|20\d\d-?\d\d-?\d\d(?:[._-]\d{1,10})?)`
+/** An address or a port in this place tells hosts apart, so a counter has at most two digits. */
+const SUFFIX = String.raw`(?:\.\d\d?|[.-]${DATE})?(?:\.gz)?$`
 /** As in consul.log.1, consul-1741000000.log, app.2026-03-04.0.log and messages-20260304. */
-const ROTATION =
-  /(?:[.-](?:\d{10,19}|20\d\d-?\d\d-?\d\d(?:[.-]\d+)?))?\.log(?:[.-]\d[\w.-]*|\.gz)?$|(?<=\bsyslog|\bmessages)[.-]\d[\w.-]*$/
+const ROTATION = new RegExp(String.raw`(?:(?:[.-]${DATE})?\.log|(?<=\bsyslog|\bmessages))${SUFFIX}`)
 
 export const withoutRotation = (file: string): string => file.replace(ROTATION, '')
 
@@ -26,7 +29,7 @@ export function logsAmong<File extends TimedFile>(files: readonly File[]): File[
   const canJoin = ({ name, edges }: File): boolean => edges.length > 0 && !names.has(`${name} (2)`)
   const alike = groupBy(files, (file) => (canJoin(file) ? withoutRotation(file.name) : file))
   return [...alike.values()].flatMap((own) => {
-    const log = own.toSorted((a, b) => startOf(a) - startOf(b))
+    const log = own.toSorted((a, b) => startOf(a) - startOf(b) || endOf(a) - endOf(b))
     const isSequence = log
       .slice(1)
       .every((file, index) => endOf(log[index] as File) <= startOf(file) + MAX_OVERLAP_MS)

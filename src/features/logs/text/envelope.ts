@@ -17,6 +17,7 @@ export interface Unwrapped {
 
 const LEVEL = '(?:trace|debug|info|notice|warn|warning|err|error|fatal)'
 const NAME = String.raw`(?!(?:${LEVEL}|UTC|GMT)(?![\w.-])|${MONTH} |\d+(?![\w.-]))(?<label>\w[\w.@-]{0,127}(?: \d{1,3}(?=: | - ))?)`
+const GREP_FILE = String.raw`(?:\./)?(?<label>[\w./-]{1,300}?)\.(?:log|txt|out)`
 const ISO_TIME = String.raw`\d{4}-\d\d-\d\d[T ][\d:.,]{8,18}(?:Z|[+-][\d:]{4,5})?`
 const SYSLOG_TIME = String.raw`${MONTH} {1,2}\d\d? [\d:.]{8,15}`
 /** The priority that BusyBox's syslog and ScyllaDB's test clusters write after the host. */
@@ -41,8 +42,10 @@ const PREFIXES = Object.values({
   sbt: String.raw`\[${LEVEL}\](?= \[JVM-)`,
   // `docker service logs` adds the task's id, and Compose pads the name.
   compose: String.raw`${NAME} {0,64}\|`,
+  // The file name before a line of context from `grep -C`. A date after the dash may belong to the line or to the name.
+  grepContext: String.raw`${GREP_FILE}(?:\.\d\d?)?(?:\.gz)?-(?!20\d\d-?\d\d-?\d\d[\d.gz-]{0,14}:)(?:\d{1,9}-(?!\d\d-\d\d[T ]))?`,
   // The file name that grep prints. Its folder is kept, because every host's file may have the same name.
-  grep: String.raw`(?:\./)?(?<label>[\w./-]{1,300}?)\.(?:log|txt|out)[\w.-]{0,20}:(?:\d{1,9}:(?![MSCX] ))?`,
+  grep: String.raw`${GREP_FILE}[\w.-]{0,20}:(?:\d{1,9}:(?![MSCX] ))?`,
   // kubetail writes the pod, then the container.
   bracketed: String.raw`[[(]${NAME}(?: [a-z][\w-]{0,63})?[\])]:?${LINE_START}`,
   byHand: String.raw`${NAME}(?: {1,8}[-=]?[->:] |[:>] |\t)${LINE_START}`,

@@ -4,7 +4,7 @@
  */
 import { distinct, groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent, LogLine } from '../../../sim/trace/incident.ts'
-import { EPISODE_GAP_MS, MIN_REPEAT_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
+import { EPISODE_GAP_MS, MIN_REPEAT_MS, PROBE_LAG_MS, TOGETHER_MS } from '../findings/accusations.ts'
 import { hasKnownLength, isRecovery, lengthOf, type Outage, outagesOf } from '../findings/outages.ts'
 import type { Corrections, Summary } from '../incident.ts'
 import { sharedClocks } from './shared-clocks.ts'
@@ -290,7 +290,7 @@ function unsharedDoubt(reading: Reading, clocks: Clocks): ClockDoubt | undefined
   for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, later] of own.entries()) {
       const earlier = own[index - 1]
-      if (!earlier || later.startMs < earlier.startMs + (earlier.durationMs ?? 0)) continue
+      if (!earlier || isHeldLonger(earlier, later)) continue
       if (mayBeLocal(earlier, reading.incident) && mayBeLocal(later, reading.incident)) continue
       const [before, after] = [failuresIn(earlier), failuresIn(later)]
       const known = new Set(before.map(({ observer }) => clocks.get(observer)))
@@ -302,8 +302,13 @@ function unsharedDoubt(reading: Reading, clocks: Clocks): ClockDoubt | undefined
   return undefined
 }
 
-/** One host alone may suspect a member. Where verdicts do not spread, it may also lose one for a few seconds. */
+/** Whether two outages overlap, and one is much longer. A wrong clock moves an outage, but keeps its length. */
+function isHeldLonger({ startMs, durationMs = 0 }: Outage, later: Outage): boolean {
+  return later.startMs < startMs + durationMs && Math.abs(durationMs - lengthOf(later)) > TOGETHER_MS
+}
+
+/** Where verdicts spread, only an unrefuted suspicion stays with one host. Elsewhere, an outage of a few seconds may. */
 function mayBeLocal(outage: Outage, { system }: Incident): boolean {
-  if (outage.worst === 'suspect') return !outage.hasRefuted
-  return !spreadsVerdicts(system) && hasKnownLength(outage) && lengthOf(outage) < MIN_REPEAT_MS
+  if (spreadsVerdicts(system)) return outage.worst === 'suspect' && !outage.hasRefuted
+  return hasKnownLength(outage) && lengthOf(outage) < MIN_REPEAT_MS
 }

@@ -410,6 +410,29 @@ describe('the evidence of a wrong clock', () => {
       ['they are hours apart', down('15:21:00', '15:21:30')],
     ])('even if %s', async (_, birch) => expect((await read({ alder, birch })).stderr).toMatch(UNSHARED))
 
+    test('even if they overlap', async () => {
+      const hosts = { alder: down('09:10:00', '09:20:00'), birch: down('09:14:00', '09:24:00') }
+      expect((await read(hosts)).stderr).toMatch(UNSHARED)
+      expect((await read(hosts, '--offset=birch=-4m')).outages).toHaveLength(1)
+    })
+
+    test('unless one host holds the member down for much longer', async () => {
+      const hosts = { alder: down('09:10:00', '09:10:30'), birch: down('09:10:15', '09:50:00') }
+      expect((await read(hosts)).stderr).toBe('')
+    })
+
+    test('or in Akka', async () => {
+      const akka = (host, time, text) =>
+        `[WARN] [03/24/2026 ${time}.000] [shop-1] [Cluster(akka://shop)] Cluster Node [akka://shop@${host}:2552] - ${text} [Member(akka://shop@cedar:2552, Up)].`
+      const lost = (host, minute) => [
+        akka(host, `${minute}:00`, 'Marking node as UNREACHABLE'),
+        akka(host, `${minute}:30`, 'Marking node as REACHABLE'),
+      ]
+      const hosts = { alder: lost('alder', '09:10'), birch: lost('birch', '09:14') }
+      expect((await read(hosts)).stderr).toMatch(UNSHARED)
+      expect((await read(hosts, '--offset=birch=-4m')).outages).toHaveLength(1)
+    })
+
     test('unless a third host links the two clocks', async () => {
       const [first, second] = [down('09:30:00', '09:31:00'), down('09:40:00', '09:41:00')]
       const birch = [...down('09:15:00', '09:15:30'), ...second]

@@ -44,6 +44,8 @@ test.each([
 test.each([
   ['they cover the same time', 'system.log.1', 'system.log.2', '09:10'],
   ['they are in different folders', 'a/system.log.1', 'b/system.log', '15:21'],
+  ['they end in addresses', 'system.log.10.0.0.1', 'system.log.10.0.0.2', '15:21'],
+  ['they end in ports', 'system.log.7001', 'system.log.7002', '15:21'],
   ['their numbers may be those of hosts', 'node.1.log', 'node.2.log', '15:21'],
 ])('files are different hosts’ logs if %s', async (_, one, other, minute) => {
   const { outages } = await read({ [one]: down('09:10'), [other]: down(minute) }, `--offset=${one}=0s`)
@@ -100,4 +102,24 @@ test('grep’s folders tell Cassandra’s hosts apart', async () => {
   expect((await read(grep({ alder: '09:10', birch: '09:14' }))).stderr).toMatch(
     /birch\/system logs an outage 4.min after/,
   )
+})
+
+test.each([
+  ['a.log-', 'a.log:', 'a'],
+  ['a.log-12-', 'a.log:13:', 'a'],
+  ['a.log.1-12-', 'a.log:13:', 'a'],
+  ['a.log-2026-03-04:', 'a.log:', 'a'],
+  ['a.log-20260304.gz:12:', 'a.log:', 'a'],
+])('grep’s %s and %s are one host', async (before, after, host) => {
+  const formats = [
+    down('09:10'),
+    ['Failed', 'Join'].map(
+      (what, at) => `2026-03-04T09:10:${3 * at}0Z [INFO] serf: EventMember${what}: c 10.0.0.3`,
+    ),
+  ]
+  for (const [failed, back] of formats) {
+    const { report, outages } = await read({ 'found.txt': [before + failed, after + back] })
+    expect(outages).toEqual([`30 ${host}`])
+    expect(report.events.map(({ observer }) => observer)).toEqual([host, host])
+  }
 })

@@ -311,7 +311,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `The JSON at line ${line} of ${file} holds several records. Put each on a line of its own, for example with jq -c '${filter}'.`,
         'not-text': (file: string) => `${file} is not text. Export a binary journal with journalctl first.`,
         archive: (file: string) =>
-          `${file} is an archive. Unpack it first: only plain and gzipped logs can be read.`,
+          `${file} is an archive. Replace it with the files in it: only plain and gzipped logs can be read.`,
         'damaged-gzip': (file: string) =>
           `${file} is a damaged or incomplete gzip file. Unpack it with gunzip to keep what can be saved.`,
         'no-times': (lines: number) =>

@@ -219,7 +219,7 @@ export const zhLogFindings = (format: Format): Messages => {
         'nested-records': (file, line, filter) =>
           `${file} 第 ${line} 行的 JSON 含有多条记录。请让每条记录各占一行，例如使用 jq -c '${filter}'。`,
         'not-text': (file) => `${file} 不是文本。二进制的 journal 请先用 journalctl 导出。`,
-        archive: (file) => `${file} 是压缩包，请先解压。只能读取纯文本或 gzip 格式的日志。`,
+        archive: (file) => `${file} 是压缩包，请用解压后的文件替换它。只能读取纯文本或 gzip 格式的日志。`,
         'damaged-gzip': (file) => `${file} 是损坏或不完整的 gzip 文件。可以先用 gunzip 解出完好的部分。`,
         'no-times': (lines) => `有 ${number(lines)} 行与成员状态有关，但都没有时间。请连同时间戳一起提供。`,
         'no-events': (system, level) =>
