@@ -9,12 +9,19 @@ export const blank = (text: string): string => text.replace(/[^\n]/g, '')
 
 export const lineAt = (text: string, index: number): number => text.slice(0, index).split('\n').length
 
+/** A search after a terminal's prompt. Its pattern is no setting. */
+const GREP_COMMAND = /^(?:\$|\[?[\w.-]{1,40}@[^$#\n]{1,200}[$#]) (?:sudo |ssh \S+ ["']?){0,3}grep .*/gm
+/** kubectl keeps the resource as it was last applied, which a later edit does not update. */
+const LAST_APPLIED = /(?<=\/last-applied-configuration: \|\n).*/g
+
 /** Undoes what editors, chats and terminals add. */
 export function tidy(input: string): string {
   return input
     .replace(/^\ufeff/, '')
     .replace(/\r\n?/g, '\n')
     .replace(/^(```\w*|\$ (sudo )?cat [^<\n]*|==> .* <==)$/gm, '')
+    .replace(GREP_COMMAND, '')
+    .replace(LAST_APPLIED, '')
     .replace(/[“”]/g, '"')
     .replace(/[‘’]/g, "'")
     .replaceAll('\u00a0', ' ')

@@ -10,11 +10,12 @@ import type { ConfigError } from './problems.ts'
 import { PRINTERS } from './scripts.ts'
 import { anySpellingOf } from './syntaxes.ts'
 
-/** The program or its image stands first, ends a `docker run`, or has one of its own flags after it. */
+/** The program's image runs no other command, or the program has one of its own flags after it. */
 function startsOf(program: string): RegExp[] {
   const name = String.raw`\b${program}(?:[:@]\S{1,200})?`
   return [
-    String.raw`^\S{0,200}${name}(?: |$)`,
+    // What follows a container's image is a flag or a variable.
+    String.raw`^\S{0,200}${name}(?:$| (?:-|[A-Z]|name ))`,
     `^(?=.*docker run ).*${name}$`,
     String.raw`${name} --?(?:target\b|(?:config|cluster|memberlist|storage|web)\.)`,
   ].map((source) => new RegExp(source))
@@ -26,9 +27,9 @@ const JVM = [/^(?=.*-D(?:akka|pekko)\.).*(?:\bjava |JAVA_\w{1,30}[ =])/]
 const NODES: Readonly<Record<string, readonly RegExp[]>> = {
   consul: [/\bconsul\S{0,100} agent\b/],
   'consul-wan': [/^(?=.* -server\b).*\bconsul\S{0,100} agent\b/],
-  loki: [...startsOf('(?:loki|mimir)'), /^(?=.* -target=).* -config\.file\b/],
+  loki: [...startsOf('(?:loki|mimir)'), /^(?!\S*tempo)(?=.* -target=).* -config\.file\b/],
   alertmanager: startsOf('alertmanager'),
-  cassandra: startsOf('cassandra'),
+  cassandra: [...startsOf('cassandra'), /\bcassandra -f\b/],
   redis: [
     /--cluster-enabled[ =]yes\b/,
     /^(?=.*(?:redis|valkey)).*--cluster-node-timeout\b/,
@@ -40,17 +41,20 @@ const NODES: Readonly<Record<string, readonly RegExp[]>> = {
   pekko: JVM,
 }
 /** Clients, and servers that join no cluster. A node's script may call its client too. */
-const NO_NODE = /^(?!.*-server ).*-cli |\b(?:cqlsh|nodetool|sentinel)\b|--version\b|--cluster-enabled[ =]no\b/
-/** These commands only name a program. */
+const NO_NODE =
+  /^(?!.*-server ).*-cli |\b(?:cqlsh|nodetool|sentinel)\b|--version\b|-verify-config\b|--cluster-enabled[ =]no\b/
+/** These commands only name a program. A Dockerfile's ENTRYPOINT and CMD together start a single node. */
 const NO_START = new RegExp(
-  `^(?:sudo )?(?:${PRINTERS}|cp|mv|ln|install|chmod|pkill|pgrep|killall|helm|docker pull) `,
+  `^(?:sudo )?(?:${PRINTERS}|cp|mv|ln|install|chmod|pkill|pgrep|killall|helm|docker pull|ENTRYPOINT|CMD) `,
 )
+/** If Loki or Mimir are given this flag, their components without it take no part in the gossip. */
+const JOIN = /-memberlist\.join\b/
 /** These images also run clients and scripts, so two of their containers need not both be nodes. */
 const STOCK_IMAGE = new RegExp(`redis|valkey|consul|cassandra|loki|mimir|alertmanager|${PLACEHOLDER}`)
 
 /** A line that each node's own configuration has once. */
 const FILE_SIGNS: Readonly<Record<string, RegExp>> = {
-  consul: /^\s*"?data_dir"?\s*[=:]/,
+  consul: /^\s*"?data_dir"?\s*[=:](?!.*nomad)/,
   redis: /^\s*cluster-enabled yes\b/,
   cassandra: /^\s*cluster_name:/,
 }
@@ -78,10 +82,12 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
   for (const one of written) {
     const { system, setting } = one
     const lines = entriesWithValue(one).map(({ line }) => line)
+    const needsJoin = system.id === 'loki' && JOIN.test(code)
+    const starts = needsJoin ? [JOIN] : (NODES[system.id] ?? [])
     const search: Search = {
       key: new RegExp(anySpellingOf(setting.key), 'i'),
       lines,
-      startsNode: (text) => (NODES[system.id] ?? []).some((start) => start.test(text)) && !NO_NODE.test(text),
+      startsNode: (text) => starts.some((start) => start.test(text)) && !NO_NODE.test(text),
     }
     // One container's script may start several nodes too.
     const script = containers.flat().find((entry) => lines.some((line) => covers(entry, line)))
@@ -89,7 +95,7 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
       containerWithout(search, containers, source.entries) ??
       commandWithout(search, script ? commands.filter(({ line }) => covers(script, line)) : commands) ??
       fileWithout(search, one, code, source.parts) ??
-      clientsWithout(one, source.entries)
+      roleWithout(one, source.entries)
     if (line) return [{ code: 'some-nodes', line, otherLine: lines[0] ?? line, system, setting }]
   }
   return []
@@ -168,14 +174,17 @@ function fileWithout(
   const indexesOf = (pattern: RegExp): number[] =>
     [...lines.keys()].filter((at) => pattern.test(lines[at] ?? ''))
   const [signs, settings] = [indexesOf(sign), indexesOf(key)]
-  // A part may be less than a file, so the count decides.
+  // A file's sign and its setting may fall into different parts. So a file lacks the setting only if there are more files.
   if (new Set(signs.map((at) => parts[at])).size <= settings.length) return undefined
   const served = new Set(settings.map((at) => parts[at]))
   return (signs.find((at) => !served.has(parts[at])) as number) + 1
 }
 
 /** Consul's Helm chart configures its servers and its clients separately. */
-function clientsWithout({ system, entries: own }: Written, entries: readonly Entry[]): number | undefined {
-  const isForServers = system.id === 'consul' && own.every(({ within }) => within === 'server.extraConfig')
-  return entries.find(({ path, text }) => isForServers && path === 'client.enabled' && text === 'true')?.line
+function roleWithout({ system, entries: own }: Written, entries: readonly Entry[]): number | undefined {
+  const roles = ['server', 'client']
+  const served = roles.filter((role) => own.some(({ within }) => within === `${role}.extraConfig`))
+  if (system.id !== 'consul' || served.length !== 1) return undefined
+  const other = roles.find((role) => role !== served[0])
+  return entries.find(({ path, text }) => path === `${other}.enabled` && text === 'true')?.line
 }

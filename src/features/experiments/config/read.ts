@@ -180,7 +180,6 @@ export function readConfig(input: string, chosenId?: string): Config {
     errors.push(...findNodeWithout(written, { ...source, parts }))
   // These only look like settings, so any other error may come from reading them as such.
   const lookalike = findEdit(detected, written, text) ?? findCommentInGrep(written, code)
-  if (lookalike) errors.splice(0, Infinity, lookalike)
   const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)
   if (mayBeTempo && !isNamed && lacksTempoSetting(ofLoki)) {
     const line =
@@ -189,7 +188,7 @@ export function readConfig(input: string, chosenId?: string): Config {
   }
   return {
     systems,
-    errors,
+    errors: lookalike ? [lookalike] : errors,
     warnings: [...warnings, ...dropped].sort((a, b) => a.line - b.line),
     isJson: JSON_KEY.test(code),
     wrapper,

@@ -89,9 +89,14 @@ function inUsedStages(instructions: readonly RegExpExecArray[]): RegExpExecArray
   const stages = starts.map((start, index) => instructions.slice(start, starts[index + 1]))
   const used = new Set([String(stages.length - 1)])
   const kept = [...stages.entries()].reverse().flatMap(([index, stage]) => {
-    const [, alias = ''] = / as (\S+)/i.exec(stage[0]?.[0] ?? '') ?? []
-    if (!used.has(String(index)) && !used.has(alias)) return []
-    for (const [text] of stage) used.add(/(?:^FROM (?:--\S+ )*|from=)([^\s,]+)/.exec(text)?.[1] ?? 'scratch')
+    const text = stage
+      .map(([whole]) => whole)
+      .join('\n')
+      .toLowerCase()
+    const [, alias = ''] = /^from .* as (\S+)/.exec(text) ?? []
+    // A variable may name any stage.
+    if (![String(index), alias, '$'].some((name) => used.has(name))) return []
+    for (const [name] of text.matchAll(/(?<=^from (?:--\S+ )?|from=)(?:\$|\w[\w.:/-]*)/g)) used.add(name)
     return [stage]
   })
   return kept.reverse().flat()

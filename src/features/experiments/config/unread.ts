@@ -98,7 +98,10 @@ export function findEdit(
 ): ConfigError | undefined {
   // Within an expression, `#` starts no comment.
   const code = text.replace(/^[ \t]*#.*/gm, '')
-  const edits = [...code.matchAll(EDITOR)].filter(([command]) => /^(?:sed\s|perl\s|awk\s.*>)/s.test(command))
+  const lines = code.split('\n')
+  const edits = [...code.matchAll(EDITOR)].filter(([command]) =>
+    /^(?:sed\s(?!-n\s[^>]*$)|perl\s|awk\s.*>)/s.test(command),
+  )
   for (const system of systems)
     for (const setting of system.settings) {
       const values = written.flatMap((one) => (one.setting === setting ? one.entries : []))
@@ -106,11 +109,14 @@ export function findEdit(
       // A pattern may have only the first or the last words of a long name.
       const words = setting.key.replace(/^cluster-/, '').split(/[_-]/)
       const name = new RegExp([words.slice(0, 2), words.slice(-2)].map((two) => two.join('[_-]')).join('|'))
-      const edit = edits.find(
-        ([command]) =>
-          name.test(command) ||
-          [...command.matchAll(/\bs\W+([\w.]+)/g)].some(([, replaced = '']) => texts.has(replaced)),
-      )
+      const appends = values.filter(({ line }) => lines[line - 1]?.includes('>>'))
+      const edit = edits.find(({ 0: command, index }) => {
+        const replaced = Array.from(command.matchAll(/\bs\W+([\w.]+)/g), ([, word = '']) => word)
+        if (!name.test(command) && !replaced.some((word) => texts.has(word))) return false
+        // A script may delete the old line before it appends the new one.
+        const isDeletion = replaced.length === 0 && /\/d\b/.test(command)
+        return !isDeletion || appends.every(({ line }) => line < lineAt(code, index))
+      })
       if (edit) return { code: 'edited', line: lineAt(code, edit.index), system, setting }
     }
   return undefined

@@ -347,5 +347,21 @@ test.each([
   ['412:# cluster-node-timeout 5000', 'grep@1'],
   ['a/redis.conf:412:cluster-node-timeout 9000\nb/redis.conf:412:# cluster-node-timeout 5000', 'grep@2'],
   ['a/cassandra.yaml:# phi_convict_threshold: 12', 'grep@1'],
+  ['$ grep cluster-node-timeout /etc/redis.conf\ncluster-node-timeout 5000', 'redis 5000'],
+  ['root@db:~# grep phi_convict_threshold cassandra.yaml\nphi_convict_threshold: 12', 'cassandra 12'],
+  [
+    [5000, 9000]
+      .map((ms) => `$ ssh a grep ^cluster-node-timeout a.conf\ncluster-node-timeout ${ms}`)
+      .join('\n'),
+    'conflict@2,4',
+  ],
   ['411-# The node timeout\n412:cluster-node-timeout 5000', 'redis 5000'],
 ])('the output of grep %j gives %s', (text, expected) => expect(outcome(text)).toBe(expected))
+
+test('kubectl’s copy of an earlier configuration is not read', () => {
+  const applied = JSON.stringify({ data: { 'redis.conf': 'cluster-node-timeout 5000\n' } })
+  const note = `metadata:\n  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: |\n      ${applied}`
+  const resource = (line) => `data:\n  redis.conf: |\n    ${line}\n${note}`
+  expect(outcome(resource('cluster-enabled yes'))).toBe('redis')
+  expect(outcome(resource('cluster-node-timeout 9000'))).toBe('redis 9000')
+})

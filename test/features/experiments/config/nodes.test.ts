@@ -97,7 +97,10 @@ describe('Compose', () => {
     const node = service('a', 'image: cassandra', 'environment: [CASSANDRA_PHI_CONVICT_THRESHOLD=12]')
     const init = service('init', 'image: cassandra', 'command: cqlsh a -f schema.cql')
     const app = service('app', 'image: shop', 'environment: [CASSANDRA_SEEDS=a]')
-    expect(outcome(compose(node, init, app))).toBe('12')
+    const script = service('seed', 'image: cassandra', 'command: /init.sh')
+    expect(outcome(compose(node, init, app, script))).toBe('12')
+    const late = service('b', 'image: cassandra', 'command: sh -c "sleep 60 && cassandra -f"')
+    expect(outcome(compose(node, late))).toBe('some-nodes: image: cassandra')
   })
 
   test('of many services, the one without the setting is named', () => {
@@ -142,6 +145,13 @@ spec:
     expect(outcome(set('ingester', flag))).toBe('5')
     expect(outcome(set('ingester', flag) + set('querier', flag))).toBe('5')
     expect(outcome(set('ingester', flag) + set('querier'))).toBe('some-nodes: - name: querier')
+  })
+
+  test('a component that does not join is no node', () => {
+    const join = '- -memberlist.join=ring'
+    const ingester = set('ingester', `${join}\n        ${flag}`)
+    expect(outcome(ingester + set('query-frontend'))).toBe('5')
+    expect(outcome(ingester + set('querier', join))).toBe('some-nodes: - name: querier')
   })
 
   test('a sidecar that names the system is no node', () => {
@@ -191,6 +201,7 @@ describe('commands', () => {
     'echo "cluster-node-timeout 9000" > a.conf\nredis-server a.conf --port 1 &\nredis-server a.conf --port 2',
     `cp src/redis-server $BIN\npkill -f "redis-server a.conf"\nredis-server a.conf ${TIMEOUT}`,
     `${NODE} ${TIMEOUT} &\n`.repeat(30),
+    'FROM redis\nENTRYPOINT ["redis-server", "a.conf"]\nCMD ["--cluster-enabled", "yes", "--cluster-node-timeout", "9000"]',
     `cp redis.conf a.conf\necho "Starting redis-server a.conf"\nredis-server a.conf ${TIMEOUT}`,
     `redis-server --version\n${NODE} ${TIMEOUT}\nredis-cli --cluster create a:1 b:2\npkill redis-server`,
     `- command: >\n    redis-server a.conf\n    --cluster-enabled yes\n    ${TIMEOUT}`,
@@ -212,6 +223,7 @@ describe('the files of several nodes', () => {
   test('Consul’s files may be those of one node or of several', () => {
     const server = '==> a.hcl <==\ndata_dir = "/a"\ngossip_lan { suspicion_mult = 6 }\n==> b.hcl <==\n'
     expect(outcome(`${server}server = true`)).toBe('6')
+    expect(outcome(`${server}data_dir = "/opt/nomad"`)).toBe('6')
     expect(outcome(`${server}data_dir = "/b"`)).toBe('some-nodes: data_dir = "/b"')
   })
 
@@ -221,6 +233,18 @@ describe('the files of several nodes', () => {
     expect(outcome(values(false))).toBe('6')
     expect(outcome(values(true) + extra)).toBe('6')
     expect(outcome(values(true))).toBe('some-nodes: enabled: true')
+    expect(outcome(`server:\n  enabled: true\nclient:\n${extra}`)).toBe('some-nodes: enabled: true')
+  })
+
+  test('files that cat has joined are told apart', () => {
+    const cassandra = (line) => `cluster_name: a\n${line}\n`
+    const [slow, usual] = [12, 8].map((phi) => `phi_convict_threshold: ${phi}`)
+    expect(outcome(cassandra(slow) + cassandra(slow))).toBe('12')
+    expect(outcome(cassandra(slow) + cassandra(''))).toBe('some-nodes: cluster_name: a')
+    expect(outcome(cassandra(slow) + cassandra(usual))).toBe(`conflict: ${slow}`)
+    expect(outcome(`# node1\n${slow}\n# node2\n${usual}`)).toBe(`conflict: ${slow}`)
+    const consul = 'data_dir = "/a"\n'
+    expect(outcome(`${consul}gossip_lan { suspicion_mult = 6 }\n${consul}`)).toMatch(/^some-nodes/)
   })
 
   test('a line that one file repeats is no second node', () => {

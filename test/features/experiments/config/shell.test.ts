@@ -208,6 +208,7 @@ describe('an edit', () => {
     [`${WRITE}\nsed -i s/9000/8000/ redis.conf\n${RUN}`, 2],
     [`${WRITE}\nperl -pi -e 's/node-timeout \\d+/node-timeout 8000/' redis.conf`, 2],
     [`phi_convict_threshold: 12\n#!/bin/sh\nsed -i 's/^phi_convict/# &/' cassandra.yaml`, 3],
+    [`${APPEND}\nsed -i '/^cluster-node-timeout/d' redis.conf`, 2],
     [`${LINE}\n#!/bin/sh\nsed -i '/^cluster-node-timeout/d' /etc/redis.conf`, 3],
     [
       `sed -i 's/^[ #]*phi_convict_threshold:.*/phi_convict_threshold: 12/' cassandra.yaml\nnum_tokens: 16`,
@@ -226,6 +227,8 @@ describe('an edit', () => {
     `redis-server --cluster-announce-ip $(hostname -i | awk '{print $1}') --${LINE}`,
     `sh -c "sed -i s/a/b/ nodes.conf"\nsh -c "${START}"`,
     `${WRITE}\nawk '/cluster-node-timeout/ {print $2}' redis.conf`,
+    `sed -i '/^cluster-node-timeout/d' redis.conf\n${APPEND}`,
+    `${WRITE}\nsed -n '/^cluster-node-timeout/p' redis.conf`,
     `apt-get install -y sed\n${START}`,
   ])('of something else in %j does no harm', (text) => expect(outcome(text)).toBe('9000'))
 })
@@ -264,6 +267,8 @@ check('another file', {
     `FROM redis AS base\nRUN ${APPEND}\nFROM base AS dev\nRUN true\nFROM base\nCMD redis-server`,
     `FROM alpine as conf\nRUN ${WRITE}\nFROM redis\nCOPY --from=conf redis.conf redis.conf`,
     `FROM alpine\nRUN ${WRITE}\nFROM redis\nCOPY --from=0 redis.conf /etc/`,
+    `FROM redis AS Slow\nRUN ${APPEND}\nFROM slow`,
+    `FROM redis AS slow\nRUN ${APPEND}\nFROM \${FLAVOUR}`,
     `FROM redis\nRUN exit 0\nRUN ${APPEND}`,
     `a:\n  command: sh -c "exit 0"\nb:\n  command: >\n    sh -c "IP=$$(hostname -i) &&\n    ${START}"`,
     `[Service]\nDescription=Redis (it's clustered)\nExecStart=/bin/sh -c 'cd /data && exec ${START}'`,
