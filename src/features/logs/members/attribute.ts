@@ -17,6 +17,7 @@ import { isFact } from '../parsing/messages.ts'
 import type { LogRecord, Statement } from '../parsing/parse.ts'
 import { LOG_SYSTEMS, mostSpecific } from '../parsing/systems.ts'
 import { type ClockStep, oldestFirst, withSteadyClocks } from '../time/clock-steps.ts'
+import { rotationInGrep } from './rotation.ts'
 
 /** An event with its names as written. */
 export interface LogEvent
@@ -91,12 +92,12 @@ export function attribute(logs: readonly (readonly ParsedFile[])[]): Map<string,
     for (const { name: file, pools, records } of files) {
       const writers = byLocalAddress(records, pools, ofLog.slice(start, start + records.length))
       start += records.length
-      const clocks = records.map(({ label, section, isExported }, at) => {
+      const clocks = records.map(({ label, section, isExported, line }, at) => {
         const { name, isMerged } = writers[at] as Attribution
         const writer = name ?? label
-        return isMerged || isExported
-          ? null
-          : { id: `${pools[at]} ${section} ${writer}`, isOneHost: !!writer }
+        // grep lists a log's newest file before the older ones.
+        const id = `${pools[at]} ${section} ${writer} ${rotationInGrep(line.text)}`
+        return isMerged || isExported ? null : { id, isOneHost: !!writer }
       })
       const { steady, ...steps } = withSteadyClocks(records, clocks)
       const events = eventsOf(withPeerStartsInDoubt(steady), pools, writers, log.at(-1)?.name ?? file)

@@ -5,11 +5,17 @@ import type { LogTime } from '../time/time.ts'
 /** A date or a Unix time, perhaps with a counter. */
 const DATE = String.raw`(?:\d{10,19}|20\d\d-?\d\d-?\d\d(?:[._-]\d{1,10})?)`
 /** An address or a port in this place tells hosts apart, so a counter has at most two digits. */
-const SUFFIX = String.raw`(?:\.\d\d?|[.-]${DATE})?(?:\.gz)?$`
+const COUNTER = String.raw`\.\d\d?`
+const SUFFIX = String.raw`(?:${COUNTER}|[.-]${DATE})?(?:\.gz)?$`
 /** As in consul.log.1, consul-1741000000.log, app.2026-03-04.0.log and messages-20260304. */
 const ROTATION = new RegExp(String.raw`(?:(?:[.-]${DATE})?\.log|(?<=\bsyslog|\bmessages))${SUFFIX}`)
 
 export const withoutRotation = (file: string): string => file.replace(ROTATION, '')
+
+const IN_GREP = new RegExp(String.raw`^\S{1,300}?\.log(${COUNTER}|[.-]${DATE})(?:\.gz)?[:-]`)
+
+/** Returns the suffix of the rotated file that grep names at the start of a line, if it does. */
+export const rotationInGrep = (line: string): string => IN_GREP.exec(line)?.[1] ?? ''
 
 interface TimedFile {
   readonly name: string

@@ -3,6 +3,7 @@
 import { groupBy } from '../../../sim/core/lists.ts'
 import { isLoggedBelief, type LogLine } from '../../../sim/trace/incident.ts'
 import { EPISODE_GAP_MS, isAccusation } from '../findings/accusations.ts'
+import { rotationInGrep } from '../members/rotation.ts'
 import type { LogRecord } from '../parsing/parse.ts'
 import { endsSummerTime, HOUR_MS, type LogTime, wrapsAround } from './time.ts'
 
@@ -27,14 +28,15 @@ const JITTER_MS = 2000
 
 /** Reverses a file that is printed newest first. Sorting by time would leave the lines of one second reversed. */
 export function oldestFirst(records: readonly LogRecord[]): readonly LogRecord[] {
-  const lastMs = new Map<string | undefined, number>()
+  const lastMs = new Map<string, number>()
   let direction = 0
-  for (const { label, time } of records) {
+  for (const { label, line, time } of records) {
     if (time === null) continue
-    const previousMs = lastMs.get(label) ?? time.ms
+    const source = `${label} ${rotationInGrep(line.text)}`
+    const previousMs = lastMs.get(source) ?? time.ms
     const stepMs = endsSummerTime(time, previousMs) ? 0 : time.ms - previousMs
     direction += Math.sign(wrapsAround(time, stepMs) ? -stepMs : stepMs)
-    lastMs.set(label, time.ms)
+    lastMs.set(source, time.ms)
   }
   if (direction >= 0) return records
   // The sort is stable, so the members that one line lists stay in their written order.

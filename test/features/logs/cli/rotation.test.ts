@@ -123,3 +123,21 @@ test.each([
     expect(report.events.map(({ observer }) => observer)).toEqual([host, host])
   }
 })
+
+test('grep’s step from one rotated file to an older one is no step of the clock', async () => {
+  const grep = (older) => [
+    ...down('15:21').map((text) => `a.log:${text}`),
+    ...down('09:10').map((text) => `${older}:${text}`),
+  ]
+  const textOf = async (older) => (await cli('logs -', { stdin: grep(older).join('\n') })).stdout
+  expect(await textOf('a.log')).toContain('steps back')
+  for (const older of ['a.log.1', 'a.log-20260304.gz'])
+    expect(await textOf(older)).toMatch(/^(?!.*steps back).*Outages: +2 /s)
+})
+
+test('nor do such steps make the lines pass for newest first', async () => {
+  const [first, second] = [down('09:10'), down('15:21')]
+  const lines = [`a.log:${second[1]}`, `a.log.1:${first[1]}`, `a.log.1:${second[0]}`, `a.log.2:${first[0]}`]
+  expect((await cli('logs -', { stdin: lines.join('\n') })).stdout).not.toContain('steps back')
+  expect((await read({ 'found.txt': lines })).outages).toEqual(['30 a', '30 a'])
+})
