@@ -8,6 +8,10 @@ const isUnder = (path: string, parent: string): boolean => `${path}.`.startsWith
 /** Spells a list of arguments and a quoted command line alike. */
 const oneLine = (text: string): string => text.replace(/[\s\\"',[\]]+/g, ' ').trim()
 
+/** Whether a line is part of an entry's value. */
+export const covers = ({ text, line, lastLine = line }: Entry, at: number): boolean =>
+  text !== '' && line <= at && at <= lastLine
+
 export function containersIn(entries: readonly Entry[]): Container[] {
   const containers: Container[] = []
   let current: [Entry, ...Entry[]] | undefined

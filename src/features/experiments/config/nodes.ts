@@ -4,7 +4,15 @@
  */
 import { PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
-import { type Command, type Container, commandLineOf, commandsIn, containersIn, textOf } from './launches.ts'
+import {
+  type Command,
+  type Container,
+  commandLineOf,
+  commandsIn,
+  containersIn,
+  covers,
+  textOf,
+} from './launches.ts'
 import { entriesWithValue, isInFile, type Written } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
 import { PRINTERS } from './scripts.ts'
@@ -55,7 +63,7 @@ const STOCK_IMAGE = new RegExp(`redis|valkey|consul|cassandra|loki|mimir|alertma
 /** A line that each node's own configuration has once. */
 const FILE_SIGNS: Readonly<Record<string, RegExp>> = {
   consul: /^\s*"?data_dir"?\s*[=:](?!.*nomad)/,
-  redis: /^\s*cluster-enabled yes\b/,
+  redis: /^\s*(?:(?:echo|printf) .*(?<!-))?cluster-enabled yes\b/,
   cassandra: /^\s*cluster_name:/,
 }
 
@@ -100,9 +108,6 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
   }
   return []
 }
-
-const covers = ({ text, line, lastLine = line }: Entry, at: number): boolean =>
-  text !== '' && line <= at && at <= lastLine
 
 function nodesAmong(containers: readonly Container[], { key, startsNode }: Search): Container[] {
   const flag = new RegExp(String.raw`(?:^| )-[\w.-]{0,100}${key.source}`, 'i')
@@ -169,15 +174,18 @@ function fileWithout(
   parts: readonly number[],
 ): number | undefined {
   const sign = FILE_SIGNS[system.id]
-  if (!sign || !entries.every(isInFile)) return undefined
   const lines = code.split('\n')
+  /** The file to which a script writes the line. */
+  const targetAt = (at: number): string | undefined => /\s>>? ?(\S+)/.exec(lines[at] ?? '')?.[1]
+  if (!sign || !entries.every((entry) => isInFile(entry) || targetAt(entry.line - 1))) return undefined
+  const fileAt = (at: number): string | number | undefined => targetAt(at) ?? parts[at]
   const indexesOf = (pattern: RegExp): number[] =>
     [...lines.keys()].filter((at) => pattern.test(lines[at] ?? ''))
   const [signs, settings] = [indexesOf(sign), indexesOf(key)]
   // A file's sign and its setting may fall into different parts. So a file lacks the setting only if there are more files.
-  if (new Set(signs.map((at) => parts[at])).size <= settings.length) return undefined
-  const served = new Set(settings.map((at) => parts[at]))
-  return (signs.find((at) => !served.has(parts[at])) as number) + 1
+  if (new Set(signs.map(fileAt)).size <= settings.length) return undefined
+  const served = new Set(settings.map(fileAt))
+  return (signs.find((at) => !served.has(fileAt(at))) as number) + 1
 }
 
 /** Consul's Helm chart configures its servers and its clients separately. */

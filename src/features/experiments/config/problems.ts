@@ -15,7 +15,10 @@ export type Guess = 'nomad' | 'scylla' | 'sentinel' | 'alertmanager-file' | 'ser
 export type ConfigError =
   | { readonly code: 'too-long'; readonly maximum: number }
   | { readonly code: 'unknown-system' | 'log' | 'no-profile' | Guess }
-  | { readonly code: 'syntax' | 'tabs' | 'include' | 'detector' | 'operator' | 'grep'; readonly line: number }
+  | {
+      readonly code: 'syntax' | 'tabs' | 'include' | 'detector' | 'operator' | 'grep' | 'official-image'
+      readonly line: number
+    }
   | {
       readonly code: 'variable-block' | 'loki-or-tempo' | 'unnamed-memberlist' | 'serf-profile' | 'tcp-pings'
       readonly line: number

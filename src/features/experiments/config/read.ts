@@ -26,6 +26,7 @@ import {
   findEdit,
   findEnvFile,
   findFlagInExpression,
+  findIgnoredVariable,
   findInclude,
   findOperator,
   findOtherDetector,
@@ -166,6 +167,7 @@ export function readConfig(input: string, chosenId?: string): Config {
     ...findOtherDetector(detected, entries, code, wrapper),
     ...findInclude(detected, written, lines),
     ...findEnvFile(detected, written, lines),
+    ...findIgnoredVariable(written, source.entries),
     ...findOperator(lines),
   )
   // A variable may turn out not to matter: see `errorsFor`.

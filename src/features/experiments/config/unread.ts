@@ -3,6 +3,7 @@ import type { System } from '../advisor/systems.ts'
 import { PASSES_MEMBERLIST } from './charts.ts'
 import { lineAt, PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
+import { type Container, containersIn, covers, textOf } from './launches.ts'
 import type { Written } from './precedence.ts'
 import type { ConfigError, Problems } from './problems.ts'
 import { findByName, isAkkaOrPekko, isEntryOf } from './syntaxes.ts'
@@ -176,6 +177,24 @@ function blockAround(lines: readonly string[], index: number): string {
   const start = lines.findLastIndex((line, at) => at < index && isOutside(line))
   const end = lines.findIndex((line, at) => at > index && isOutside(line))
   return lines.slice(Math.max(0, start), end < 0 ? undefined : end).join('\n')
+}
+
+const OFFICIAL_IMAGE = /^(?:docker\.io\/)?(?:library\/)?(?:redis|valkey\/valkey|cassandra)(?:[:@]|$)/
+
+/** Unlike Bitnami's, the official images take no timeout from a variable. A script of the user's own may. */
+export function findIgnoredVariable(
+  written: readonly Written[],
+  entries: readonly Entry[],
+): readonly ConfigError[] {
+  const ignoresVariables = (own: Container): boolean =>
+    OFFICIAL_IMAGE.test(textOf(own, 'image')) &&
+    !textOf(own, 'build', 'entrypoint') &&
+    !/sh\b/.test(textOf(own, 'command', 'args'))
+  const official = containersIn(entries).filter(ignoresVariables).flat()
+  const isIgnored = ({ spelling, line }: Entry): boolean =>
+    /^[A-Z_]+$/.test(spelling?.name ?? '') && official.some((entry) => covers(entry, line))
+  const [first] = written.find((one) => one.entries.every(isIgnored))?.entries ?? []
+  return first ? [{ code: 'official-image', line: first.line }] : []
 }
 
 /** Valkey's own operator writes its timeout after the user's settings. */

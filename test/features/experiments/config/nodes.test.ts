@@ -94,13 +94,27 @@ describe('Compose', () => {
   })
 
   test('a client of Cassandra is no node', () => {
-    const node = service('a', 'image: cassandra', 'environment: [CASSANDRA_PHI_CONVICT_THRESHOLD=12]')
+    const node = service(
+      'a',
+      'image: bitnami/cassandra',
+      'environment: [CASSANDRA_CFG_YAML_PHI_CONVICT_THRESHOLD=12]',
+    )
     const init = service('init', 'image: cassandra', 'command: cqlsh a -f schema.cql')
     const app = service('app', 'image: shop', 'environment: [CASSANDRA_SEEDS=a]')
     const script = service('seed', 'image: cassandra', 'command: /init.sh')
     expect(outcome(compose(node, init, app, script))).toBe('12')
     const late = service('b', 'image: cassandra', 'command: sh -c "sleep 60 && cassandra -f"')
     expect(outcome(compose(node, late))).toBe('some-nodes: image: cassandra')
+  })
+
+  test.each([
+    ['cassandra:5', 'CASSANDRA_PHI_CONVICT_THRESHOLD: 12', '12'],
+    ['redis', 'REDIS_CLUSTER_NODE_TIMEOUT: 9000', '9000'],
+  ])('the official image %s ignores a variable, unless a script may use it', (image, variable, value) => {
+    const withLines = (...lines) => compose(service('a', ...lines, 'environment:', `  ${variable}`))
+    expect(outcome(withLines(`image: ${image}`))).toBe(`official-image: ${variable}`)
+    expect(outcome(withLines(`image: ${image}`, 'command: /start.sh'))).toBe(value)
+    expect(outcome(withLines(`image: shop/${image}`))).toBe(value)
   })
 
   test('of many services, the one without the setting is named', () => {
@@ -245,6 +259,15 @@ describe('the files of several nodes', () => {
     expect(outcome(`# node1\n${slow}\n# node2\n${usual}`)).toBe(`conflict: ${slow}`)
     const consul = 'data_dir = "/a"\n'
     expect(outcome(`${consul}gossip_lan { suspicion_mult = 6 }\n${consul}`)).toMatch(/^some-nodes/)
+  })
+
+  test('so does each file that a script writes line by line', () => {
+    const write = (file, ...lines) => lines.map((line) => `echo "${line}" >> ${file}\n`).join('')
+    const first = write('a.conf', 'cluster-enabled yes', timeout)
+    expect(outcome(first + write('b.conf', 'cluster-enabled yes', timeout))).toBe('9000')
+    expect(outcome(first + write('b.conf', 'cluster-enabled yes'))).toBe(
+      'some-nodes: echo "cluster-enabled yes" >> b.conf',
+    )
   })
 
   test('a line that one file repeats is no second node', () => {

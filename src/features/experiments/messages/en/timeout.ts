@@ -101,6 +101,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         detector:
           'this selects a failure detector that is not modelled. To get advice for the default, φ accrual, delete the line.',
         grep: 'this setting is commented out in the file that grep searched, so it is not in force. Give the file itself.',
+        'official-image':
+          'the official image does not read this variable. Delete the line to get advice on the value in force, or give the file or the flag that sets it.',
         operator:
           'this operator sets cluster-node-timeout itself, whatever spec.config says. Give the output of CONFIG GET cluster-node-timeout instead.',
         template:

@@ -72,6 +72,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
           '被包含的文件可能改变这些设置。请用该文件的内容替换此行；如果其中没有 Gossip 设置，请删除此行。',
         detector: '此处选用的故障检测器不在模拟范围内。如需针对默认的 φ 累积检测器的建议，请删除此行。',
         grep: '在 grep 搜索的文件中，此设置已被注释掉，因此不生效。请提供文件本身。',
+        'official-image':
+          '官方镜像不读取此变量。请删除此行，以获得针对实际生效值的建议；或提供实际设置它的文件或命令行参数。',
         operator:
           '无论 spec.config 如何设置，此 Operator 都会自行设定 cluster-node-timeout。请改为提供 CONFIG GET cluster-node-timeout 的输出。',
         template: '模板可能在此处写入 Gossip 设置。请提供模板生成的文件，或把此行替换为实际使用的设置。',
