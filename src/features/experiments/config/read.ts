@@ -141,7 +141,9 @@ export function readConfig(input: string, chosenId?: string): Config {
       const inForce = withoutOverridden(one, isSpreadOverStrings(one.setting.key, pasted) ? [] : parts)
       // What a wrapper only inherits may serve other clusters too, so the advice must not change it.
       const own = inForce.findLast((entry) => !isAkkaOrPekko(system) || wrapperOf(entry) === wrapper)
-      if (own) toEdit.set(one.setting.key, own)
+      // An anchor's value appears again under each alias, but can be edited only where it first stands.
+      const isSame = ({ line, path }: Entry): boolean => line === own?.line && path === own.path
+      if (own) toEdit.set(one.setting.key, inForce.find(isSame) ?? own)
       else warnings.push({ code: 'outside', line: (inForce.at(-1) as Entry).line, wrapper })
       return readValue(one, inForce, problems)
     })

@@ -219,3 +219,15 @@ test.each([
   expect(systems[0].found).toEqual([])
   expect(adviceFor(input)).toMatch(/^loki:\n {2}structuredConfig:\n {4}memberlist:/)
 })
+
+test('a setting in an anchor is changed there, not in the last service that uses it', () => {
+  const { placement } = applyChange(`x-agent: &agent
+  environment:
+    CONSUL_LOCAL_CONFIG: '{"gossip_lan": {"suspicion_mult": 6}}'
+services:
+  a: *agent
+  b:
+    <<: *agent`)
+  expect(placement.join()).toContain('x-agent.environment.CONSUL_LOCAL_CONFIG')
+  expect(placement.join()).not.toContain('services')
+})
