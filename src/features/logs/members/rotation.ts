@@ -4,8 +4,8 @@ import type { LogTime } from '../time/time.ts'
 
 /** A date or a Unix time, perhaps with a counter. */
 const DATE = String.raw`(?:\d{10,19}|20\d\d-?\d\d-?\d\d(?:[._-]\d{1,10})?)`
-/** An address or a port in this place tells hosts apart, so a counter has at most two digits. */
-const COUNTER = String.raw`\.\d\d?`
+/** An address or a port in this place tells hosts apart, so a counter has at most three digits. */
+const COUNTER = String.raw`\.\d{1,3}`
 const SUFFIX = String.raw`(?:${COUNTER}|[.-]${DATE})?(?:\.gz)?$`
 /** As in consul.log.1, consul-1741000000.log, app.2026-03-04.0.log and messages-20260304. */
 const ROTATION = new RegExp(String.raw`(?:(?:[.-]${DATE})?\.log|(?<=\bsyslog|\bmessages))${SUFFIX}`)

@@ -43,7 +43,7 @@ const PREFIXES = Object.values({
   // `docker service logs` adds the task's id, and Compose pads the name.
   compose: String.raw`${NAME} {0,64}\|`,
   // The file name before a line of context from `grep -C`. A date after the dash may belong to the line or to the name.
-  grepContext: String.raw`${GREP_FILE}(?:\.\d\d?)?(?:\.gz)?-(?!20\d\d-?\d\d-?\d\d[\d.gz-]{0,14}:)(?:\d{1,9}-(?!\d\d-\d\d[T ]))?`,
+  grepContext: String.raw`${GREP_FILE}(?:\.\d{1,3})?(?:\.gz)?-(?!20\d\d-?\d\d-?\d\d[\d.gz-]{0,14}:)(?:\d{1,9}-(?!\d\d-\d\d[T ]))?`,
   // The file name that grep prints. Its folder is kept, because every host's file may have the same name.
   grep: String.raw`${GREP_FILE}[\w.-]{0,20}:(?:\d{1,9}:(?![MSCX] ))?`,
   // kubetail writes the pod, then the container.

@@ -30,6 +30,7 @@ const down = (minute) => [
 
 test.each([
   ['system.log.1', 'system.log'],
+  ['system.log.120', 'system.log'],
   ['system.log-20260304', 'system.log'],
   ['system.2026-03-04.0.log', 'system.log'],
   ['app-2026-03-04-1.log', 'app.log'],
