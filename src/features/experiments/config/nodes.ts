@@ -78,7 +78,7 @@ interface Source {
 interface Search {
   /** Matches the setting's name. Two values are a conflict, so wherever the name stands, it has the value in force. */
   readonly key: RegExp
-  /** Some of the lines that set it. */
+  /** The lines that set it. If there are many, `findByName` keeps only the last ones. */
   readonly lines: readonly number[]
   readonly startsNode: (commandLine: string) => boolean
 }

@@ -37,7 +37,7 @@ export interface LogEvent
   readonly isMerged: boolean
   /** Other names and addresses that the writer's log has for it. */
   readonly writerAliases?: ReadonlySet<string>
-  /** The newest file of its log, which is another than the line's if the log was rotated. */
+  /** The file by which its log is known: the line's own file, or the newest one if the log was rotated. */
   readonly log: string
   readonly line: LogLine
 }

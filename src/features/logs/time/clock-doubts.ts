@@ -279,8 +279,8 @@ function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
 }
 
 /**
- * A clock that is far off turns one outage into two, each in the logs of other hosts. So a member's outages count as
- * separate only if something shows that those hosts' clocks agree.
+ * A clock that is far off turns one outage into two, and no host logs both. So two outages that different hosts log are
+ * in doubt, unless something shows that those hosts' clocks agree.
  */
 function unsharedDoubt(reading: Reading, clocks: Clocks): ClockDoubt | undefined {
   const { events } = reading.incident

@@ -38,6 +38,7 @@ interface Known {
 
 const keyOf = (member: number, isBack: boolean): number => 2 * member + Number(isBack)
 
+/** Whether every host learns of one host's verdict within seconds. */
 export const spreadsVerdicts = (system: Incident['system']): boolean =>
   ['memberlist', 'redis'].includes(LOG_SYSTEMS[system].family)
 
