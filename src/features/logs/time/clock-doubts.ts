@@ -76,6 +76,11 @@ function linesOf({ evidence }: Outage, kind: LoggedEvent['kind'], { incident }: 
   return evidence.map((index) => incident.events[index] as LoggedEvent).filter((event) => event.kind === kind)
 }
 
+/** A join shows nothing here, since a host that starts logs one for every member, which may fall into any outage. */
+function failuresIn({ evidence }: Outage, { incident }: Reading): LoggedEvent[] {
+  return evidence.map((index) => incident.events[index] as LoggedEvent).filter((event) => !isRecovery(event))
+}
+
 function refutationsIn(outage: Outage | undefined, reading: Reading): LoggedEvent[] {
   if (!outage?.hasRefuted) return []
   return linesOf(outage, 'accused', reading).filter(({ observer }) => observer === outage.member)
@@ -106,14 +111,20 @@ function skewDoubt(reading: Reading): ClockDoubt | undefined {
 
 /** Returns a member that is accused again so soon that a clock error of about `errorMs` may split or merge its outages. */
 function flappingMember(errorMs: number, reading: Reading): number | undefined {
-  const lastEndMs = new Map<number, number>()
+  const last = new Map<number, Outage>()
   for (const outage of reading.outages) {
-    const { member, startMs, lastMs, durationMs = 0 } = outage
-    const quietMs = startMs - (lastEndMs.get(member) ?? -Infinity)
-    if (quietMs <= errorMs + MIN_REPEAT_MS || refutationsIn(outage, reading).length > 1) return member
-    lastEndMs.set(member, Math.max(lastMs, startMs + durationMs))
+    const { member } = outage
+    if (followsClosely(last.get(member), outage, errorMs) || refutationsIn(outage, reading).length > 1)
+      return member
+    last.set(member, outage)
   }
   return undefined
+}
+
+function followsClosely(earlier: Outage | undefined, later: Outage, errorMs = 0): boolean {
+  if (!earlier) return false
+  const { startMs, lastMs, durationMs = 0 } = earlier
+  return later.startMs - Math.max(lastMs, startMs + durationMs) <= errorMs + MIN_REPEAT_MS
 }
 
 /** Returns a member whose outages would change if these offsets were added to the observers' times. */
@@ -200,15 +211,17 @@ function unansweredDoubt(reading: Reading): ClockDoubt | undefined {
       const before = outage.ending === 'unknown' ? refutationsIn(own[index - 1], reading).at(-1) : undefined
       const refutation = before ?? refutationsIn(own[index + 1], reading)[0]
       if (!refutation) continue
-      const { reporters } = own[index + (before ? -1 : 1)] as Outage
+      const refuted = own[index + (before ? -1 : 1)] as Outage
+      const isFlapping = before !== undefined && followsClosely(own[index - 2], refuted)
       for (const suspicion of linesOf(outage, 'suspect', reading)) {
         const [earlier, later] = before ? [refutation, suspicion] : [suspicion, refutation]
         const [behind, ahead] = [hostOf(earlier, reading), hostOf(later, reading)]
         const gapMs = later.timeMs - earlier.timeMs
         const { line } = suspicion
         if (!line || gapMs <= PROBE_LAG_MS || gapMs > EPISODE_GAP_MS) continue
-        // A host that took part in the refuted outage has shown that its clock is nearly right.
-        if (reporters.includes(suspicion.observer) && gapMs > MIN_REPEAT_MS) continue
+        // A host that took part in the refuted outage has shown that its clock is nearly right. That does not hold if
+        // the member flaps, because a wrong clock then moves the host's lines from one outage into another.
+        if (refuted.reporters.includes(suspicion.observer) && gapMs > MIN_REPEAT_MS && !isFlapping) continue
         return { kind: 'unanswered', line, behind, ahead, gapMs }
       }
     }
@@ -247,8 +260,8 @@ function returnDoubt(reading: Reading): ClockDoubt | undefined {
 }
 
 /**
- * If a member's clock is ahead, the start at the top of its log may fall into its outage, and pass for a restart. Its
- * peers then log its join only before the outage.
+ * If a member's clock is ahead of a peer's, the start at the top of its log may fall into an outage, and pass for a
+ * restart. Then its peers log its join only before the outage, or only one of them logs the failure before that start.
  */
 function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
   const { events } = reading.incident
@@ -256,19 +269,23 @@ function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
     ({ ending, worst, isPlanned }) => ending === 'restarted' && worst !== 'left' && !isPlanned,
   )
   if (restarts.length === 0) return undefined
+  const hostCount = distinct(events.map(({ observer }) => observer)).length
   const joins = groupBy(
     events.filter(({ kind }) => kind === 'live'),
     ({ subject }) => subject,
   )
-  for (const { member, startMs, reporters } of restarts) {
+  for (const outage of restarts) {
+    const { member, startMs, reporters } = outage
     const all = joins.get(member) ?? []
     const start = all.find(({ observer }) => observer === member)
     if (!start?.line || start.timeMs < startMs) continue
     // The joins after the member's next outage has begun are returns from that one.
     const next = reading.outages.find((one) => one.member === member && one.startMs > startMs)
+    const witnesses = failuresIn(outage, reading).filter(({ timeMs }) => timeMs < start.timeMs)
+    const isUnconfirmed = hostCount > 2 && distinct(witnesses.map(({ observer }) => observer)).length === 1
+    const untilMs = isUnconfirmed ? startMs : (next?.startMs ?? Infinity)
     const seen = all.findLast(
-      ({ observer, timeMs }) =>
-        observer !== member && reporters.includes(observer) && timeMs <= (next?.startMs ?? Infinity),
+      ({ observer, timeMs }) => observer !== member && reporters.includes(observer) && timeMs <= untilMs,
     )
     if (!seen || seen.timeMs >= startMs) continue
     const [behind, ahead] = [hostOf(seen, reading), hostOf(start, reading)]
@@ -283,16 +300,12 @@ function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
  * in doubt, unless something shows that those hosts' clocks agree.
  */
 function unsharedDoubt(reading: Reading, clocks: Clocks): ClockDoubt | undefined {
-  const { events } = reading.incident
-  // A host that starts logs a join for every member, which may fall into any outage.
-  const failuresIn = ({ evidence }: Outage): LoggedEvent[] =>
-    evidence.map((index) => events[index] as LoggedEvent).filter((event) => !isRecovery(event))
   for (const own of groupBy(reading.outages, ({ member }) => member).values())
     for (const [index, later] of own.entries()) {
       const earlier = own[index - 1]
       if (!earlier || isHeldLonger(earlier, later)) continue
       if (mayBeLocal(earlier, reading.incident) && mayBeLocal(later, reading.incident)) continue
-      const [before, after] = [failuresIn(earlier), failuresIn(later)]
+      const [before, after] = [failuresIn(earlier, reading), failuresIn(later, reading)]
       const known = new Set(before.map(({ observer }) => clocks.get(observer)))
       const [[first], [second]] = [before, after]
       if (!first || !second?.line || after.some(({ observer }) => known.has(clocks.get(observer)))) continue

@@ -299,6 +299,13 @@ describe('a suspicion without an outcome, near one that was refuted', () => {
     expect((await read(hosts, '--offset=birch=0s')).outages).toHaveLength(2)
   })
 
+  test('is refused even after its host’s refuted ones, if the member flaps', async () => {
+    const alder = ['09:10:00', '09:10:05', '09:10:30'].map(suspect)
+    const cedar = [...refuted.cedar, refute('09:10:06', 'alder')]
+    expect((await read({ alder, cedar })).stderr).toMatch(/alder\.log:4.* 24.s away/)
+    expect((await read({ alder, cedar }, '--offset=alder=0s')).outages).toHaveLength(3)
+  })
+
   test.each([
     [
       'it is refuted too',
@@ -320,6 +327,19 @@ test('a start that no peer sees as a return is a restart only if the clocks are 
   expect(await endingOf(hosts, '--offset=cedar=-60s')).toEqual(['unknown'])
   expect(await endingOf(hosts, '--offset=alder=0s')).toEqual(['restarted'])
   expect(await endingOf({ ...hosts, alder: [...hosts.alder, at('09:10:41', 'Join')] })).toEqual(['restarted'])
+})
+
+test('a failure that only one of several hosts logs before the first start may be from a slow clock', async () => {
+  const at = (time, what, name?) => serf(`2026-03-04T${time}Z`, what, name)
+  const hosts = {
+    alder: [at('09:09:40', 'Join'), at('09:10:00', 'Failed'), at('09:10:41', 'Join')],
+    birch: [at('09:10:40', 'Join')],
+    cedar: [at('09:10:40', 'Join')],
+  }
+  const endingOf = async (...args) => (await read(...args)).report.outages.map(({ ending }) => ending)
+  expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*cedar starts 1.min after alder/)
+  expect(await endingOf(hosts, '--offset=alder=60s')).toEqual(['came-back'])
+  expect(await endingOf({ ...hosts, birch: hosts.alder })).toEqual(['restarted'])
 })
 
 describe('the evidence of a wrong clock', () => {

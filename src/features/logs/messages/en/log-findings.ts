@@ -282,7 +282,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         return: (place: string, behind: string, ahead: string, gapMs: number): string =>
           `At ${place}, a member comes back without a refutation or a restart, but it refutes an accusation ${longDuration(gapMs)} away from that. Either the clocks of ${behind} and ${ahead} differ by about that much, or these are two outages.`,
         'late-start': (place: string, peer: string, member: string, gapMs: number): string =>
-          `At ${place}, ${member} starts ${longDuration(gapMs)} after ${peer} logged its join, and no peer sees it come back. Either their clocks differ by about that much, or ${member} restarted.`,
+          `At ${place}, ${member} starts ${longDuration(gapMs)} after ${peer} logged its join. Either their clocks differ by about that much, or ${member} restarted.`,
         unshared: (place: string, behind: string, ahead: string, gapMs: number): string =>
           `At ${place}, ${ahead} logs an outage ${longDuration(gapMs)} after ${behind} logs one of the same member, and no other outage shows that their clocks agree. Either they differ by about that much, or these are two outages.`,
         skew: (place: string, clocks: readonly { name: string; aheadMs: number }[]): string =>

@@ -186,7 +186,7 @@ export const zhLogFindings = (format: Format): Messages => {
         return: (place, behind, ahead, gapMs) =>
           `在 ${place}，有成员既没有反驳也没有重启就恢复了，但它在相隔 ${longDuration(gapMs)} 处反驳了一次怀疑。可能是 ${behind} 和 ${ahead} 的时钟大约相差这么多，也可能是两次不同的中断。`,
         'late-start': (place, peer, member, gapMs) =>
-          `在 ${place}，${member} 的启动比 ${peer} 记录它加入晚 ${longDuration(gapMs)}，而且没有其他成员记录它恢复。可能是两者的时钟大约相差这么多，也可能是 ${member} 重启过。`,
+          `在 ${place}，${member} 的启动比 ${peer} 记录它加入晚 ${longDuration(gapMs)}。可能是两者的时钟大约相差这么多，也可能是 ${member} 重启过。`,
         unshared: (place, behind, ahead, gapMs) =>
           `在 ${place}，${ahead} 记录了一次中断，比 ${behind} 记录的同一成员的中断晚 ${longDuration(gapMs)}，而且没有其他中断表明两者的时钟一致。可能是两者的时钟大约相差这么多，也可能是两次不同的中断。`,
         skew: (place, clocks) =>
