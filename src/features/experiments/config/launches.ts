@@ -44,6 +44,17 @@ export function textOf([root, ...entries]: Container, ...keys: readonly string[]
 export const commandLineOf = (container: Container): string =>
   textOf(container, 'image', 'entrypoint', 'command', 'args', 'environment', 'env')
 
+/** Returns everything in which a container may name a file. In Kubernetes, that includes the volumes of its pod. */
+export function inputsOf(container: Container, entries: readonly Entry[]): string {
+  const [{ path, document }] = container
+  const volumes = path.replace(/containers$/, 'volumes')
+  const ofPod = entries.filter(
+    (one) => volumes !== path && one.document === document && isUnder(one.path, volumes),
+  )
+  const own = textOf(container, 'entrypoint', 'command', 'args', 'environment', 'env', 'configs')
+  return [own, ...ofPod.map(({ text }) => text)].join(' ')
+}
+
 export interface Command {
   readonly text: string
   readonly line: number

@@ -4,6 +4,7 @@
  */
 import { PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
+import { namesOfEmbedded, namesOfPath, signsOf, targetOf } from './files.ts'
 import {
   type Command,
   type Container,
@@ -11,6 +12,7 @@ import {
   commandsIn,
   containersIn,
   covers,
+  inputsOf,
   textOf,
 } from './launches.ts'
 import { entriesWithValue, isInFile, type Written } from './precedence.ts'
@@ -29,13 +31,14 @@ function startsOf(program: string): RegExp[] {
   ].map((source) => new RegExp(source))
 }
 
-const JVM = [/^(?=.*-D(?:akka|pekko)\.).*(?:\bjava |JAVA_\w{1,30}[ =])/]
+const JVM = [/^(?=.*-D(?:akka|pekko|config)\.).*(?:\bjava |JAVA_\w{1,30}[ =])/]
 
 /** By the systems' ids, the command lines that start a node. */
 const NODES: Readonly<Record<string, readonly RegExp[]>> = {
   consul: [/\bconsul\S{0,100} agent\b/],
   'consul-wan': [/^(?=.* -server\b).*\bconsul\S{0,100} agent\b/],
   loki: [...startsOf('(?:loki|mimir)'), /^(?!\S*tempo)(?=.* -target=).* -config\.file\b/],
+  tempo: startsOf('tempo'),
   alertmanager: startsOf('alertmanager'),
   cassandra: [...startsOf('cassandra'), /\bcassandra -f\b/],
   redis: [
@@ -48,9 +51,9 @@ const NODES: Readonly<Record<string, readonly RegExp[]>> = {
   akka: JVM,
   pekko: JVM,
 }
-/** Clients, and servers that join no cluster. A node's script may call its client too. */
+/** Clients, tools, and servers that join no cluster. A node's script may call its client too. */
 const NO_NODE =
-  /^(?!.*-server ).*-cli |\b(?:cqlsh|nodetool|sentinel)\b|--version\b|-verify-config\b|--cluster-enabled[ =]no\b/
+  /^(?!.*-server ).*-cli |\b(?:cqlsh|nodetool|sentinel)\b|--version\b|-verify-config\b|-target=(?:continuous-test|tokengen)\b|--cluster-enabled[ =]no\b/
 /** These commands only name a program. A Dockerfile's ENTRYPOINT and CMD together start a single node. */
 const NO_START = new RegExp(
   `^(?:sudo )?(?:${PRINTERS}|cp|mv|ln|install|chmod|pkill|pgrep|killall|helm|docker pull|ENTRYPOINT|CMD) `,
@@ -60,19 +63,14 @@ const JOIN = /-memberlist\.join\b/
 /** These images also run clients and scripts, so two of their containers need not both be nodes. */
 const STOCK_IMAGE = new RegExp(`redis|valkey|consul|cassandra|loki|mimir|alertmanager|${PLACEHOLDER}`)
 
-/** A line that each node's own configuration has once. */
-const FILE_SIGNS: Readonly<Record<string, RegExp>> = {
-  consul: /^\s*"?data_dir"?\s*[=:](?!.*nomad)/,
-  redis: /^\s*(?:(?:echo|printf) .*(?<!-))?cluster-enabled yes\b/,
-  cassandra: /^\s*cluster_name:/,
-}
-
 interface Source {
   /** The text with its templates. */
   readonly original: string
   readonly entries: readonly Entry[]
   /** The part of the text that each line belongs to. */
   readonly parts: readonly number[]
+  /** The path of each line's file, if the text gives it. */
+  readonly paths: readonly (string | undefined)[]
 }
 
 interface Search {
@@ -101,8 +99,12 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
     const script = containers.flat().find((entry) => lines.some((line) => covers(entry, line)))
     const line =
       containerWithout(search, containers, source.entries) ??
-      commandWithout(search, script ? commands.filter(({ line }) => covers(script, line)) : commands) ??
-      fileWithout(search, one, code, source.parts) ??
+      commandWithout(
+        search,
+        script ? commands.filter(({ line }) => covers(script, line)) : commands,
+        source,
+      ) ??
+      fileWithout(search, one, code, source) ??
       roleWithout(one, source.entries)
     if (line) return [{ code: 'some-nodes', line, otherLine: lines[0] ?? line, system, setting }]
   }
@@ -122,7 +124,20 @@ function nodesAmong(containers: readonly Container[], { key, startsNode }: Searc
   })
 }
 
-/** Returns the line of a node without the setting, unless that is in a file which all nodes may read. */
+/**
+ * Returns for each node whether it reads one of these files, each given by its names. A name that no node uses rules
+ * nothing out, because the file may be in their image or in a mounted folder.
+ */
+function readersOf(files: readonly string[][], nodes: readonly string[]): boolean[] {
+  // A name counts as a whole word, or as whole steps of a path.
+  const texts = nodes.map((node) => `/${node.replace(/[ =:]/g, '/')}/`)
+  const used = files.map((names) =>
+    names.map((name) => `/${name}/`).filter((name) => texts.some((text) => text.includes(name))),
+  )
+  return texts.map((text) => used.some((names) => names.every((name) => text.includes(name))))
+}
+
+/** Returns the line of a node that neither has the setting nor reads a file with it. */
 function containerWithout(
   search: Search,
   containers: readonly Container[],
@@ -132,12 +147,18 @@ function containerWithout(
   // Compose ignores its `x-` keys, which hold anchors.
   const anchored = entries.filter(({ path, within = '' }) => path.startsWith('x-') || within.startsWith('x-'))
   const own = new Set([...nodes.flat(), ...anchored])
-  const isShared = search.lines.some((line) => {
+  const shared = search.lines.filter((line) => {
     const holders = entries.filter((entry) => covers(entry, line))
     return holders.length === 0 || holders.some((entry) => !own.has(entry))
   })
-  if (isShared) return undefined
-  return nodes.find((node) => !node.some(({ path, text }) => search.key.test(`${path} ${text}`)))?.[0].line
+  const inputs = nodes.map((node) => inputsOf(node, entries))
+  const reads = readersOf(
+    shared.map((line) => namesOfEmbedded(line, entries)),
+    inputs,
+  )
+  const hasSetting = (node: Container): boolean =>
+    node.some(({ path, text }) => search.key.test(`${path} ${text}`))
+  return nodes.find((node, index) => !hasSetting(node) && !reads[index])?.[0].line
 }
 
 const ASSIGNMENT = /^(?:(?:export|local|readonly|ENV) )?(?!ExecStart)(\w+)\+?=/
@@ -146,6 +167,7 @@ const ASSIGNMENT = /^(?:(?:export|local|readonly|ENV) )?(?!ExecStart)(\w+)\+?=/
 function commandWithout(
   { key, lines, startsNode }: Search,
   commands: readonly Command[],
+  { paths }: Source,
 ): number | undefined {
   const variables = new Set<string>()
   const hasSetting = ({ text }: Command): boolean =>
@@ -160,32 +182,37 @@ function commandWithout(
     if (name || (NO_START.test(text) && !/[>|]|<</.test(text))) inert.push(command)
     else if (startsNode(text) && !NO_START.test(text)) nodes.push(command)
   }
-  const isShared = lines.some((at) =>
+  const shared = lines.filter((at) =>
     [...inert, ...nodes].every(({ line, lastLine }) => at < line || at > lastLine),
   )
   // A variable that no command names is in the environment of all.
-  return isShared || !nodes.some(hasSetting) ? undefined : nodes.find((node) => !hasSetting(node))?.line
+  if (shared.length === 0 && !nodes.some(hasSetting)) return undefined
+  const reads = readersOf(
+    shared.map((at) => namesOfPath(paths[at - 1])),
+    nodes.map(({ text }) => text),
+  )
+  return nodes.find((node, index) => !hasSetting(node) && !reads[index])?.line
 }
 
 function fileWithout(
   { key }: Search,
   { system, entries }: Written,
   code: string,
-  parts: readonly number[],
+  source: Source,
 ): number | undefined {
-  const sign = FILE_SIGNS[system.id]
   const lines = code.split('\n')
-  /** The file to which a script writes the line. */
-  const targetAt = (at: number): string | undefined => /\s>>? ?(\S+)/.exec(lines[at] ?? '')?.[1]
-  if (!sign || !entries.every((entry) => isInFile(entry) || targetAt(entry.line - 1))) return undefined
-  const fileAt = (at: number): string | number | undefined => targetAt(at) ?? parts[at]
-  const indexesOf = (pattern: RegExp): number[] =>
-    [...lines.keys()].filter((at) => pattern.test(lines[at] ?? ''))
-  const [signs, settings] = [indexesOf(sign), indexesOf(key)]
+  const targetAt = (line: number): string | undefined => targetOf(lines[line - 1] ?? '')
+  if (!entries.every((entry) => isInFile(entry) || targetAt(entry.line))) return undefined
+  const fileAt = (line: number): string | number | undefined => targetAt(line) ?? source.parts[line - 1]
+  const signs = signsOf(system, code, source.entries)
+  // `findByName` may have left lines out, but a parser finds them all.
+  const settings = entries.some(({ spelling }) => spelling)
+    ? lines.flatMap((text, index) => (key.test(text) ? index + 1 : []))
+    : entries.map(({ line }) => line)
   // A file's sign and its setting may fall into different parts. So a file lacks the setting only if there are more files.
   if (new Set(signs.map(fileAt)).size <= settings.length) return undefined
   const served = new Set(settings.map(fileAt))
-  return (signs.find((at) => !served.has(fileAt(at))) as number) + 1
+  return signs.find((line) => !served.has(fileAt(line)))
 }
 
 /** Consul's Helm chart configures its servers and its clients separately. */

@@ -24,19 +24,6 @@ export interface FoundSetting {
   readonly lines: readonly number[]
 }
 
-/**
- * The start or end of a pasted file, a YAML document or string, a heredoc, or a branch of a template or a script.
- * Where several nodes' files follow each other, each has a `port`, a `cluster_name`, a `data_dir` or a heading such as `# node2`.
- */
-const BOUNDARY =
-  /^\s*(```|\$ |==> |---|port \d|cluster_name:|"?data_dir\b|#+ (node|host|server)[ -]?\d+\W*$|#+ \S{1,200}\.(conf|ya?ml)\W*$|(else|elif|fi)\b)|[|>][-+]?\s*$|<<|\{%|%\{|<%(?!=)|\{\{-? *(if|else|end)\b/
-
-/** Divides a text into parts that may belong to different files, and returns each line's part. */
-export function partsOf(input: string): readonly number[] {
-  let part = 0
-  return input.split(/\r\n?|\n/).map((line) => (BOUNDARY.test(line) ? ++part : part))
-}
-
 const isFlag = ({ spelling }: Entry): boolean => /^(-|memberlist\.[a-z-]+$)/.test(spelling?.name ?? '')
 const isStructured = ({ path }: Entry): boolean => path.includes('structuredConfig.')
 

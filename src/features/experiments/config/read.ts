@@ -9,12 +9,13 @@ import { findTwoCharts, ignoredByChart } from './charts.ts'
 import { lineAt, tidy, withoutComments, withoutTemplates, withPassedVariables } from './clean.ts'
 import { findConditional } from './conditions.ts'
 import type { Entry } from './entries.ts'
+import { isJoined, partsOf, pathsOf } from './files.ts'
 import { type Form, formsOf } from './forms.ts'
 import { readGo } from './go.ts'
 import { findMisspelt } from './misspelt.ts'
 import { findNodeWithout } from './nodes.ts'
 import { parseConfig, parseOutline } from './parse.ts'
-import { type FoundSetting, partsOf, readValue, type Written, withoutOverridden } from './precedence.ts'
+import { type FoundSetting, readValue, type Written, withoutOverridden } from './precedence.ts'
 import type { ConfigError, ConfigWarning, Problems } from './problems.ts'
 import { grafanaOwnerOf, grafanaProductsIn, guessProduct } from './products.ts'
 import { isSpreadOverStrings, withoutProgram } from './program.ts'
@@ -132,13 +133,14 @@ export function readConfig(input: string, chosenId?: string): Config {
     detected.some(({ id }) => id === 'loki') &&
     !grafana.hasLoki &&
     ofLoki.every(({ entries }) => entries.every((one) => grafanaOwnerOf(one) === null))
-  const parts = partsOf(input)
+  const parts = partsOf(input, detected, source.entries)
   const systems = detected.map((system) => {
     const toEdit = new Map<string, Entry>()
     const found = written.flatMap((one) => {
       if (one.system !== system) return []
       // A program may combine its strings in any order.
-      const inForce = withoutOverridden(one, isSpreadOverStrings(one.setting.key, pasted) ? [] : parts)
+      const isOrdered = !isSpreadOverStrings(one.setting.key, pasted) && !isJoined(input)
+      const inForce = withoutOverridden(one, isOrdered ? parts : [])
       // What a wrapper only inherits may serve other clusters too, so the advice must not change it.
       const own = inForce.findLast((entry) => !isAkkaOrPekko(system) || wrapperOf(entry) === wrapper)
       // An anchor's value appears again under each alias, but can be edited only where it first stands.
@@ -181,7 +183,7 @@ export function readConfig(input: string, chosenId?: string): Config {
       ...findTemplated(detected, written, original),
     )
   if (errors.every(({ code }) => code === 'placeholder'))
-    errors.push(...findNodeWithout(written, { ...source, parts }))
+    errors.push(...findNodeWithout(written, { ...source, parts, paths: pathsOf(input) }))
   // These only look like settings, so any other error may come from reading them as such.
   const lookalike = findEdit(detected, written, text) ?? findCommentInGrep(written, code)
   const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)

@@ -126,6 +126,19 @@ describe('Compose', () => {
     expect(outcome(compose(...many(7)))).toBe('some-nodes: hostname: n7')
   })
 
+  test('a config reaches only the services that list it', () => {
+    const config = (name, line) => `  ${name}:\n    content: |\n      ${line}\n`
+    const node = (name, ...lines) => service(name, `hostname: ${name}`, `command: ${NODE}`, ...lines)
+    const withSecond = (line, ...lines) =>
+      `configs:\n${config('redis', 'cluster-node-timeout 9000')}${config('redis-b', line)}` +
+      compose(node('a', 'configs: [redis]'), node('b', 'image: redis', ...lines))
+    const long = ['configs:', '  - source: redis', '    target: /etc/b.conf']
+    expect(outcome(withSecond('appendonly yes', ...long))).toBe('9000')
+    expect(outcome(withSecond('cluster-node-timeout 9000', 'configs: [redis-b]'))).toBe('9000')
+    expect(outcome(withSecond('appendonly yes', 'configs: [redis-b]'))).toBe('some-nodes: hostname: b')
+    expect(outcome(withSecond('appendonly yes'))).toBe('some-nodes: hostname: b')
+  })
+
   test('a file that all may read supplies what a flag does not', () => {
     const services = compose(
       service('a', `command: redis-server /a.conf ${TIMEOUT}`),
@@ -177,7 +190,27 @@ spec:
     expect(outcome(pod)).toBe('2000')
   })
 
-  test('a ConfigMap serves them all', () => {
+  const file = (key) => `  ${key}: |\n    memberlist:\n      gossip_nodes: 5\n`
+  const configMap = (name) => `kind: ConfigMap\ndata:\n${file('a.yaml')}metadata:\n  name: ${name}\n---\n`
+  const reader = (name, map, key = 'a.yaml') =>
+    set(name, `- -config.file=/etc/${key}`).replace(
+      '---',
+      `  volumes:\n    - configMap:\n        name: ${map}\n---`,
+    )
+
+  test('a ConfigMap reaches only the pods that mount it, and a key only the containers that name it', () => {
+    const first = configMap('mimir') + reader('ingester', 'mimir')
+    expect(outcome(first + reader('querier', 'mimir'))).toBe('5')
+    expect(outcome(first + configMap('mimir-b') + reader('querier', 'mimir-b'))).toBe('5')
+    expect(outcome(first + reader('querier', 'mimir-b'))).toBe('some-nodes: - name: querier')
+    expect(outcome(first + reader('querier', 'mimir', 'b.yaml'))).toBe('some-nodes: - name: querier')
+  })
+
+  test('the smoke test of Mimir’s chart is no node', () => {
+    expect(outcome(configMap('mimir') + reader('ingester', 'mimir') + set('continuous-test'))).toBe('5')
+  })
+
+  test('a ConfigMap that no pod names serves them all', () => {
     const file = 'kind: ConfigMap\ndata:\n  mimir.yaml: |\n    memberlist:\n      gossip_nodes: 5\n'
     expect(outcome(set('ingester') + set('querier') + file)).toBe('5')
   })
@@ -197,6 +230,26 @@ describe('commands', () => {
     ['java -Dakka.cluster.failure-detector.threshold=12 -jar a.jar &\n', 'java -Dakka.port=2 -jar a.jar'],
   ])('after %j, %j is refused', (before, other) => {
     expect(outcome(before + other)).toBe(`some-nodes: ${other}`)
+  })
+
+  test.each([
+    'echo "cluster-node-timeout 9000" >> a/a.conf\n',
+    'cat > a/a.conf <<EOF\ncluster-node-timeout 9000\nEOF\n',
+    'cat <<"END" | tee ./a/a.conf\ncluster-node-timeout 9000\nEND\n',
+    '==> a/a.conf <==\ncluster-node-timeout 9000\n==> start.sh <==\n',
+  ])('the file of %j reaches only the commands that name it', (file) => {
+    const withSecond = (command) => outcome(`${file}redis-server a/a.conf --port 1 &\n${command}`)
+    expect(withSecond('redis-server /srv/a/a.conf --port 2')).toBe('9000')
+    expect(withSecond(`${NODE} ${TIMEOUT}`)).toBe('9000')
+    for (const other of ['redis-server a/extra.conf', 'redis-server b/a.conf', NODE])
+      expect(withSecond(other)).toBe(`some-nodes: ${other}`)
+  })
+
+  test('a JVM reads the file that it names', () => {
+    const start = (file) => `java -Dconfig.file=${file} -jar shop.jar`
+    const first = `cat > a.conf <<EOF\nakka.cluster.failure-detector.threshold = 12\nEOF\n${start('a.conf')} &\n`
+    expect(outcome(first + start('a.conf'))).toBe('12')
+    expect(outcome(first + start('b.conf'))).toBe(`some-nodes: ${start('b.conf')}`)
   })
 
   test('the commands of one container are told apart', () => {
@@ -232,6 +285,53 @@ describe('the files of several nodes', () => {
     expect(outcome('cluster_name: a\nphi_convict_threshold: 12\n---\ncluster_name: a # 2')).toBe(
       'some-nodes: cluster_name: a # 2',
     )
+  })
+
+  const loki = (name, line = '') => `auth_enabled: false\nmemberlist:\n${line}  join_members: [${name}]\n`
+  const inConfigMap = (key, text) =>
+    `kind: ConfigMap\ndata:\n  ${key}: |\n${text.replace(/^(?=.)/gm, '    ')}---\n`
+  const FANOUT = '  gossip_nodes: 5\n'
+
+  test.each([
+    ['cat', (text) => text],
+    ['tail', (text) => `==> loki.yaml <==\n${text}`],
+    ['YAML documents', (text) => `---\n${text}`],
+    ['ConfigMaps', (text) => inConfigMap('loki.yaml', text)],
+  ])('each of Loki’s needs it, if joined as by %s', (_, wrap) => {
+    const [a, b] = ['a', 'b'].map((name) => wrap(loki(name, FANOUT)))
+    expect(outcome(a + b)).toBe('5')
+    expect(outcome(a + wrap(loki('b')))).toBe('some-nodes: join_members: [b]')
+    expect(outcome(wrap(loki('a')) + b)).toBe('some-nodes: join_members: [a]')
+  })
+
+  test('Tempo’s file is no node of Loki', () => {
+    const [ofLoki, ofTempo] = [
+      inConfigMap('loki.yaml', loki('a', FANOUT)),
+      inConfigMap('tempo.yaml', loki('b')),
+    ]
+    expect(outcome(ofLoki + ofTempo)).toBe('5')
+  })
+
+  test.each(['akka', 'pekko'])('each of %s’s needs it, but in one file the later line wins', (system) => {
+    const provider = (name) => `${system}.actor.provider = cluster # ${name}\n`
+    const threshold = (value) => `${system}.cluster.failure-detector.threshold = ${value}\n`
+    const first = provider('a') + threshold(12)
+    const transport = `${system}.remote.watch-failure-detector.threshold = 10\n`
+    expect(outcome(first + provider('b') + threshold(12))).toBe('12')
+    expect(outcome(first + provider('b') + transport)).toBe(`some-nodes: ${provider('b').trim()}`)
+    expect(outcome(first + provider('b') + threshold(10))).toBe(`conflict: ${threshold(12).trim()}`)
+    expect(outcome(threshold(10) + first)).toBe('12')
+  })
+
+  test.each([
+    ['$ grep -h cluster-node-timeout */redis.conf', 'conflict: cluster-node-timeout 5000'],
+    ['[root@db redis]# grep -hr cluster-node-timeout .', 'conflict: cluster-node-timeout 5000'],
+    ['$ cat 7000.conf 7001.conf', 'conflict: cluster-node-timeout 5000'],
+    ['$ cat node-*.conf | grep timeout', 'conflict: cluster-node-timeout 5000'],
+    ['$ grep "^cluster.*timeout" redis.conf', '9000'],
+    ['$ cat redis.conf', '9000'],
+  ])('two values below %j give %s', (command, expected) => {
+    expect(outcome(`${command}\ncluster-node-timeout 5000\n${timeout}`)).toBe(expected)
   })
 
   test('Consul’s files may be those of one node or of several', () => {

@@ -1,0 +1,98 @@
+/** Tells apart the files that one text holds: pasted in a row, written by a script, or embedded in YAML. */
+import type { System } from '../advisor/systems.ts'
+import { PROMPT } from './clean.ts'
+import type { Entry } from './entries.ts'
+import { covers } from './launches.ts'
+import { grafanaOwnerOf } from './products.ts'
+import { isAkkaOrPekko } from './syntaxes.ts'
+
+/**
+ * The start or end of a pasted file, a YAML document or string, a heredoc, or a branch of a template or a script.
+ * Where several nodes' files follow each other, each has a `port`, a `cluster_name`, a `data_dir` or a heading such as `# node2`.
+ */
+const BOUNDARY =
+  /^\s*(```|\$ |==> |---|port \d|cluster_name:|"?data_dir\b|#+ (node|host|server)[ -]?\d+\W*$|#+ \S{1,200}\.(conf|ya?ml)\W*$|(else|elif|fi)\b)|[|>][-+]?\s*$|<<|\{%|%\{|<%(?!=)|\{\{-? *(if|else|end)\b/
+
+/** Divides a text into parts that may belong to different files, and returns each line's part. */
+export function partsOf(input: string, systems: readonly System[], entries: readonly Entry[]): number[] {
+  const signs = systems.map((system) => parsedSignsOf(system, entries))
+  const repeated = new Set(signs.filter(({ length }) => length > 1).flat())
+  let part = 0
+  return linesOf(input).map((line, index) => (BOUNDARY.test(line) || repeated.has(index + 1) ? ++part : part))
+}
+
+const PRINTING_COMMAND = new RegExp(`${PROMPT}(?:cat|grep) .{0,500}`, 'gm')
+/** A wildcard in a path, a recursive search, or a second file. */
+const SEVERAL_FILES = /[ /\w-]\*|\s-\w*r|\.(?:conf|ya?ml) \S+\.(?:conf|ya?ml)/
+
+/** Whether the text shows a command that printed several files. Any line of its output may then begin another file. */
+export const isJoined = (input: string): boolean =>
+  input.match(PRINTING_COMMAND)?.some((command) => SEVERAL_FILES.test(command)) ?? false
+
+const linesOf = (input: string): string[] => input.split(/\r\n?|\n/)
+
+const SIGNS: Readonly<Record<string, RegExp>> = {
+  consul: /^\s*"?data_dir"?\s*[=:](?!.*nomad)/,
+  redis: /^\s*(?:(?:echo|printf) .*(?<!-))?cluster-enabled yes\b/,
+  cassandra: /^\s*cluster_name:/,
+}
+
+/** Returns the numbers of the lines that each node's own configuration has once. */
+export function signsOf(system: System, code: string, entries: readonly Entry[]): number[] {
+  const sign = SIGNS[system.id]
+  if (!sign) return parsedSignsOf(system, entries)
+  return linesOf(code).flatMap((line, index) => (sign.test(line) ? index + 1 : []))
+}
+
+/** These count only at the top level of a file. Nested, they belong to a Helm chart or to one of several clusters. */
+function parsedSignsOf(system: System, entries: readonly Entry[]): number[] {
+  if (isAkkaOrPekko(system))
+    return entries
+      .filter(({ path, text }) => path === `${system.id}.actor.provider` && /cluster/i.test(text))
+      .map(({ line }) => line)
+  if (system.id !== 'loki' && system.id !== 'tempo') return []
+  const starts = new Set<number>()
+  let block: Entry | undefined
+  for (const entry of entries) {
+    if (entry.path === 'memberlist') block = entry
+    if (!block || entry.path !== 'memberlist.join_members') continue
+    if (((grafanaOwnerOf(entry) ?? system.id) === 'tempo') === (system.id === 'tempo')) starts.add(block.line)
+  }
+  return [...starts]
+}
+
+const TARGET = /(?:\s>>? ?|\btee (?:-a )?)["']?([^\s"']+)/
+const HEREDOC = /<<-? ?["']?(\w+)/
+const HEADING = /^(?:==>|\$ (?:sudo )?cat) (\S+)|^#+ (\S{1,200}\.(?:conf|ya?ml|hcl|json))\W*$/
+
+/** Returns the file to which a script writes this line. */
+export const targetOf = (line: string): string | undefined => TARGET.exec(line)?.[1]
+
+/** Returns the path of each line's file, if a redirection, a heredoc or a heading gives it. */
+export function pathsOf(input: string): (string | undefined)[] {
+  let heading: string | undefined
+  let heredoc: { readonly end: string; readonly target?: string } | undefined
+  return linesOf(input).map((line) => {
+    const [, end] = HEREDOC.exec(line) ?? []
+    if (end) heredoc = { end, target: targetOf(line) }
+    else if (line.trim() === heredoc?.end) heredoc = undefined
+    if (heredoc) return heredoc.target
+    heading = HEADING.exec(line)?.slice(1).find(Boolean) ?? heading
+    return targetOf(line) ?? heading
+  })
+}
+
+/** A command may give the file's whole path, or that of a copy elsewhere. */
+export const namesOfPath = (path?: string): string[] =>
+  path ? [path.replace(/^\.\//, ''), path.replace(/.*\//, '')] : []
+
+/** Returns the names by which a container gets the file around a line: a Compose config, or a ConfigMap and its key. */
+export function namesOfEmbedded(line: number, entries: readonly Entry[]): string[] {
+  const holder = entries.find((entry) => covers(entry, line))
+  const [section, name] = holder?.mapping?.keys ?? []
+  if (!name || !['configs', 'data', 'stringData'].includes(section ?? '')) return []
+  const resource = entries.find(
+    ({ path, document, within }) => path === 'metadata.name' && document === holder?.document && !within,
+  )
+  return resource ? [name, resource.text] : [name]
+}
