@@ -217,6 +217,7 @@ export function describeRefusal(refusal: LogRefusal, { logFindings }: Messages):
     case 'garbled-name':
     case 'cut-line':
     case 'wrapped-name':
+    case 'mail-source':
       return errors[refusal.code](refusal.file, refusal.line)
     case 'nested-records':
       return errors[refusal.code](refusal.file, refusal.line, refusal.filter)

@@ -44,6 +44,27 @@ async function expectSameAtEveryWidth(text, step = 1) {
   expect(undecided / copies).toBeLessThan(0.05)
 }
 
+describe('the source of a mail', () => {
+  const encode = (text) => text.replaceAll('=', '=3D').replace(/.{73,75}(?<!=3?)(?=.)/g, '$&=\n')
+  const failure = '2026/03/04 09:10:00 [INFO] serf: EventMemberFailed: consul-server-eu-west-12 10.0.0.3'
+
+  test.each(sampleNames)('with %s is refused at its first break', async (name) => {
+    const source = encode(sample(name))
+    const line = source.split('\n').findIndex((one) => one.endsWith('=')) + 1
+    expect(await eventsIn(source)).toEqual({ code: 'mail-source', file: 'a.log', line })
+  })
+
+  test('is known by its header, even if it has a single break', async () => {
+    const source = `Content-Transfer-Encoding: quoted-printable\r\n\r\n${encode(failure)}`
+    expect(await eventsIn(source)).toMatchObject({ code: 'mail-source', line: 3 })
+  })
+
+  test('is not a log with some empty values', async () => {
+    const empty = '2026/03/04 09:10:01 [INFO] agent: Synced the checks of this node: error='.padStart(75)
+    expect(await eventsIn([failure, empty, empty].join('\n'))).toHaveLength(1)
+  })
+})
+
 const HARD_CASES = [
   'cli/misleading-inputs/kibana-blames-file.log',
   'cli/misleading-inputs/sbr-wrong-writer.log',

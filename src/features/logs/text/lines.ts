@@ -3,7 +3,7 @@ import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
-import { brokenStringIn } from './unreadable.ts'
+import { brokenStringIn, createMailCheck } from './unreadable.ts'
 import { createLineJoiner } from './wrapped-lines.ts'
 
 /** The part of a browser's `File` that the reader needs. */
@@ -84,6 +84,7 @@ export async function readLines(
     throw new LogError({ code: 'wrapped-name', file: file.name, line })
   }
   const joiner = createLineJoiner(passOn, refuseWrap)
+  const mail = createMailCheck()
   const emit = (text: string): void => {
     // Searching for single characters is many times faster than either pattern.
     const isClean = !MARKS.some((mark) => text.includes(mark))
@@ -92,6 +93,7 @@ export async function readLines(
       : text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
     const lines = plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')
     for (const line of lines) {
+      mail.push(line)
       if (splitRecords) passOn(line, isPadding(line))
       else joiner.push(line)
     }
@@ -126,6 +128,8 @@ export async function readLines(
   }
   rest += splitRecords?.() ?? ''
   if (rest !== '') emit(rest)
+  const line = mail.firstBreak()
+  if (line) throw new LogError({ code: 'mail-source', file: file.name, line })
   joiner.end()
 }
 

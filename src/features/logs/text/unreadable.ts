@@ -31,6 +31,30 @@ export function brokenStringIn(lines: readonly string[]): number {
   })
 }
 
+/** Quoted-printable text has no longer line, and ends each line that goes on with `=`. */
+const ENCODED_WIDTH = 76
+const ENCODING_HEADER = /^content-transfer-encoding: quoted-printable/i
+
+/** Recognises the source of a mail, by its header or else by the ends of its long lines. */
+export function createMailCheck(): { push(line: string): void; firstBreak(): number | undefined } {
+  let [count, breaks, long] = [0, 0, 0]
+  let first: number | undefined
+  let hasHeader = false
+  return {
+    push(line) {
+      count++
+      if (line.length > ENCODED_WIDTH) long++
+      // The break comes earlier if an escape such as `=3D` would not fit.
+      else if (line.length >= ENCODED_WIDTH - 3 && line.endsWith('=') && !line.endsWith('==')) {
+        breaks++
+        first ??= count
+      } else if (line.length === ENCODED_WIDTH) long++
+      else hasHeader ||= ENCODING_HEADER.test(line)
+    },
+    firstBreak: () => (hasHeader || breaks > long + 1 ? first : undefined),
+  }
+}
+
 /** A name that ends an entry, and the text that it would begin if the next line continued it. */
 export interface OpenName {
   readonly name: string
