@@ -44,26 +44,6 @@ async function expectSameAtEveryWidth(text, step = 1) {
   expect(undecided / copies).toBeLessThan(0.05)
 }
 
-describe('a log that was wrapped twice', () => {
-  const log = input('../../interop/captures/serf-outage/web-2.log')
-
-  test.each([
-    ['terminal', 80, 72],
-    ['mail', 76, 70],
-  ])('by a %s at %i and a mail at %i columns is refused above a piece', async (wrapper, first, second) => {
-    const text = wrap(wrap(log, wrapper, first), 'mail', second)
-    const { code, line } = await eventsIn(text)
-    expect(code).toBe('wrapped-name')
-    expect(text.split('\n')[line]).not.toMatch(/^ *2026/)
-  })
-
-  test.each(['web-#', 'on web-#', 'web-#:'])('is not one with headings like %s', async (heading) => {
-    const suspect = '2026/03/04 09:10:00 [INFO] memberlist: Suspect web-9 has failed, no acks received'
-    const paste = [1, 2, 3, 4].map((host) => `${heading.replace('#', host)}\n${suspect}`).join('\n')
-    expect(await eventsIn(wrap(paste, 'mail', 72))).toEqual(await eventsIn(paste))
-  })
-})
-
 describe('the source of a mail', () => {
   const encode = (text) => text.replaceAll('=', '=3D').replace(/.{73,75}(?<!=3?)(?=.)/g, '$&=\n')
   const failure = '2026/03/04 09:10:00 [INFO] serf: EventMemberFailed: consul-server-eu-west-12 10.0.0.3'

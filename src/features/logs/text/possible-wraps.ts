@@ -3,14 +3,7 @@ import { mayHaveMessage } from '../parsing/parse.ts'
 import { maskCredentials } from './credentials.ts'
 import { hasTime, isLogLine } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
-import {
-  isHeadingLike,
-  isMarkedHeading,
-  isOmission,
-  isPreamble,
-  isProgramOutput,
-  isWordedHeading,
-} from './headings.ts'
+import { isHeadingLike, isMarkedHeading, isOmission, isPreamble, isProgramOutput } from './headings.ts'
 import { hasOpenQuote } from './unreadable.ts'
 
 export const MAX_WIDTH = 1000
@@ -108,27 +101,12 @@ export interface Run {
   text: string
 }
 
-function firstHeadingIn(lines: readonly string[], width: number): string {
-  const above = lines.slice(0, lines.findIndex(isFromLog))
-  return above.findLast((line, index) => !SET_APART.test(line) && lines[index - 1]?.length !== width) ?? ''
-}
-
-/** Returns the indexes of the pieces that remain below joined lines about members, as they do if a log was wrapped twice. */
-export function leftOversIn(lines: readonly string[], runs: readonly Run[], width: number): number[] {
-  const firstHeading = firstHeadingIn(lines, width)
-  const startsAnew = [isFromLog, hasTime, isProgramOutput, isMarkedHeading, isWordedHeading, isOmission]
-  return runs.flatMap(({ from, pieces, text }, index) => {
-    const [at, next] = [from + pieces.length, runs[index + 1]]
-    const below = unquoted(next?.from === at ? next.text : (lines[at] ?? ''))
-    // A closing bracket ends one of Akka's lists.
-    if (!/^[^\s\]`]/.test(below) || !mayHaveMessage(text + below)) return []
-    return startsAnew.some((test) => test(below)) || isHeadingLike(firstHeading, below) ? [] : at
-  })
-}
-
 /** `keepsWords` is set if only whole words move to the next line. */
 export function runsIn(lines: readonly string[], width: number, keepsWords: boolean): Run[] {
-  const firstHeading = firstHeadingIn(lines, width)
+  const firstHeading =
+    lines
+      .slice(0, lines.findIndex(isFromLog))
+      .findLast((line, index) => !SET_APART.test(line) && lines[index - 1]?.length !== width) ?? ''
   let starts: ReadonlySet<string> | undefined
 
   const glueAfter = (line: string): string =>

@@ -6,15 +6,7 @@ import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 import { hasTime, isLogLine } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
 import { isProgramOutput, isWordedHeading, mayBeRestOfLine } from './headings.ts'
-import {
-  areAllWhole,
-  isFromLog,
-  leftOversIn,
-  MAX_WIDTH,
-  type Run,
-  runsIn,
-  widthOf,
-} from './possible-wraps.ts'
+import { areAllWhole, isFromLog, MAX_WIDTH, type Run, runsIn, widthOf } from './possible-wraps.ts'
 import { hasOpenQuote } from './unreadable.ts'
 
 type OnLine = (text: string, isPadding: boolean) => void
@@ -140,9 +132,6 @@ export function createLineJoiner(
   function passOn(keptLines: number): void {
     const trial = chosenTrial(lines)
     if (trial && isUndecided(trial)) onUndecided(passed + (trial.firstGain ?? 0) + 1)
-    // A single piece that is left over may be a remark.
-    const [leftOver, another] = trial ? leftOversIn(lines, trial.runs, trial.width) : []
-    if (leftOver && another) onUndecided(passed + leftOver)
     const runs = trial?.runs.toReversed() ?? []
     let index = 0
     while (index < lines.length) {

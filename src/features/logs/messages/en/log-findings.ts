@@ -306,7 +306,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         'cut-line': (file: string, line: number) =>
           `Line ${line} of ${file} seems to be about membership, but a pager has cut it off. Save the log again without one, as journalctl --no-pager does.`,
         'wrapped-name': (file: string, line: number) =>
-          `A line break seems to cut a log entry in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
+          `A line break seems to cut a member’s name or a JSON string in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
         'mail-source': (file: string, line: number) =>
           `Line ${line} of ${file} is broken with “=”, as in the source of a mail. Copy the mail as it is displayed, or save its attachment.`,
         'nested-records': (file: string, line: number, filter: string) =>

@@ -215,7 +215,7 @@ export const zhLogFindings = (format: Format): Messages => {
         'cut-line': (file, line) =>
           `${file} 第 ${line} 行似乎与成员有关，但被分页器截断了。请不经分页器重新保存日志，例如使用 journalctl --no-pager。`,
         'wrapped-name': (file, line) =>
-          `${file} 第 ${line} 行附近的记录似乎被换行断成了两段。请把日志直接保存为文件，不要从终端复制；或者把断开的行接起来。如果下一行是备注，请在它前面加一个空行。`,
+          `${file} 第 ${line} 行起的记录中，成员名或 JSON 字符串似乎被换行断成了两段。请把日志直接保存为文件，不要从终端复制；或者把断开的行接起来。如果下一行是备注，请在它前面加一个空行。`,
         'mail-source': (file, line) =>
           `${file} 第 ${line} 行以“=”断行，看起来是邮件源码。请复制邮件显示出来的正文，或保存其附件。`,
         'nested-records': (file, line, filter) =>
