@@ -11,7 +11,7 @@ export const lineAt = (text: string, index: number): number => text.slice(0, ind
 
 /** A terminal's prompt, up to the command's name. */
 export const PROMPT = String.raw`^(?:\$|\[?[\w.-]{1,40}@[^$#\n]{1,200}[$#]) (?:sudo |ssh \S+ ["']?){0,3}`
-/** Its pattern is no setting. */
+/** The pattern of a search is no setting. */
 const GREP_COMMAND = new RegExp(`${PROMPT}grep .*`, 'gm')
 /** kubectl keeps the resource as it was last applied, which a later edit does not update. */
 const LAST_APPLIED = /(?<=\/last-applied-configuration: \|\n).*/g

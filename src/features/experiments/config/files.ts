@@ -21,18 +21,29 @@ export function partsOf(input: string, systems: readonly System[], entries: read
   return linesOf(input).map((line, index) => (BOUNDARY.test(line) || repeated.has(index + 1) ? ++part : part))
 }
 
-const PRINTING_COMMAND = new RegExp(`${PROMPT}(?:cat|grep) .{0,500}`, 'gm')
-/** A wildcard in a path, a recursive search, or a second file. */
-const SEVERAL_FILES = /[ /\w-]\*|\s-\w*r|\.(?:conf|ya?ml) \S+\.(?:conf|ya?ml)/
+const COMMAND = new RegExp(`${PROMPT}(.*)`)
+/** A quoted pattern and the rest of a pipeline name no files. */
+const NO_FILES = /'[^']*'|"[^"]*"|\|.*/g
+/** A wildcard, a recursive search, or a second file. */
+const SEVERAL_FILES = /^(?:cat|grep)\b.*(?:[*?[{]|\s-\w{0,9}[rR]|\.(?:conf|ya?ml) \S{1,200}\.(?:conf|ya?ml))/
 
-/** Whether the text shows a command that printed several files. Any line of its output may then begin another file. */
-export const isJoined = (input: string): boolean =>
-  input.match(PRINTING_COMMAND)?.some((command) => SEVERAL_FILES.test(command)) ?? false
+/** Returns for each line whether the command above it printed several files. Any such line may begin another file. */
+export function joinedLinesOf(input: string): boolean[] {
+  let isJoined = false
+  return linesOf(input).map((line) => {
+    const [, command] = COMMAND.exec(line.slice(0, 1000)) ?? []
+    if (command !== undefined) isJoined = SEVERAL_FILES.test(command.replace(NO_FILES, ''))
+    return isJoined
+  })
+}
 
 const linesOf = (input: string): string[] => input.split(/\r\n?|\n/)
 
+/** grep puts the file's name before each line, and a parallel shell the host's. */
+const PREFIX = /^(?!\d+:)([\w./-]{1,200}):(?:\d+:)? ?(?=cluster[-_]|phi_convict)/
+
 const SIGNS: Readonly<Record<string, RegExp>> = {
-  consul: /^\s*"?data_dir"?\s*[=:](?!.*nomad)/,
+  consul: /(?:^|[{,])\s{0,200}"?data_dir"?\s*[=:](?!.*nomad)/,
   redis: /^\s*(?:(?:echo|printf) .*(?<!-))?cluster-enabled yes\b/,
   cassandra: /^\s*cluster_name:/,
 }
@@ -41,7 +52,7 @@ const SIGNS: Readonly<Record<string, RegExp>> = {
 export function signsOf(system: System, code: string, entries: readonly Entry[]): number[] {
   const sign = SIGNS[system.id]
   if (!sign) return parsedSignsOf(system, entries)
-  return linesOf(code).flatMap((line, index) => (sign.test(line) ? index + 1 : []))
+  return linesOf(code).flatMap((line, index) => (sign.test(line.replace(PREFIX, '')) ? index + 1 : []))
 }
 
 /** These count only at the top level of a file. Nested, they belong to a Helm chart or to one of several clusters. */
@@ -65,8 +76,10 @@ const TARGET = /(?:\s>>? ?|\btee (?:-a )?)["']?([^\s"']+)/
 const HEREDOC = /<<-? ?["']?(\w+)/
 const HEADING = /^(?:==>|\$ (?:sudo )?cat) (\S+)|^#+ (\S{1,200}\.(?:conf|ya?ml|hcl|json))\W*$/
 
-/** Returns the file to which a script writes this line. */
-export const targetOf = (line: string): string | undefined => TARGET.exec(line)?.[1]
+const targetOf = (line: string): string | undefined => TARGET.exec(line)?.[1]
+
+/** Returns the file that a line names as its own: the one that a script writes it to, or that grep found it in. */
+export const ownFileOf = (line: string): string | undefined => targetOf(line) ?? PREFIX.exec(line)?.[1]
 
 /** Returns the path of each line's file, if a redirection, a heredoc or a heading gives it. */
 export function pathsOf(input: string): (string | undefined)[] {
@@ -82,17 +95,27 @@ export function pathsOf(input: string): (string | undefined)[] {
   })
 }
 
-/** A command may give the file's whole path, or that of a copy elsewhere. */
+/** Returns `code` without the files that were pasted around its Compose file. Every line keeps its number. */
+export function composeFileIn(input: string, code: string): string {
+  const lines = linesOf(code)
+  const at = lines.findIndex((line) => line.startsWith('services:'))
+  if (at < 0) return ''
+  const starts = linesOf(input).map((line) => HEADING.test(line) || line.startsWith('```'))
+  const [from, to] = [starts.lastIndexOf(true, at), [...starts, true].indexOf(true, at)]
+  return lines.map((line, index) => (from < index && index < to ? line : '')).join('\n')
+}
+
+/** A node may give the file's whole path, or only its name in another folder. */
 export const namesOfPath = (path?: string): string[] =>
   path ? [path.replace(/^\.\//, ''), path.replace(/.*\//, '')] : []
 
-/** Returns the names by which a container gets the file around a line: a Compose config, or a ConfigMap and its key. */
-export function namesOfEmbedded(line: number, entries: readonly Entry[]): string[] {
+/** Returns the name of the Compose config, ConfigMap or Secret that holds a line. */
+export function resourceAt(line: number, entries: readonly Entry[]): string | undefined {
   const holder = entries.find((entry) => covers(entry, line))
   const [section, name] = holder?.mapping?.keys ?? []
-  if (!name || !['configs', 'data', 'stringData'].includes(section ?? '')) return []
-  const resource = entries.find(
+  if (section === 'configs') return name
+  if (section !== 'data' && section !== 'stringData') return undefined
+  return entries.find(
     ({ path, document, within }) => path === 'metadata.name' && document === holder?.document && !within,
-  )
-  return resource ? [name, resource.text] : [name]
+  )?.text
 }

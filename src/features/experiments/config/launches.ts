@@ -44,15 +44,20 @@ export function textOf([root, ...entries]: Container, ...keys: readonly string[]
 export const commandLineOf = (container: Container): string =>
   textOf(container, 'image', 'entrypoint', 'command', 'args', 'environment', 'env')
 
-/** Returns everything in which a container may name a file. In Kubernetes, that includes the volumes of its pod. */
-export function inputsOf(container: Container, entries: readonly Entry[]): string {
-  const [{ path, document }] = container
-  const volumes = path.replace(/containers$/, 'volumes')
-  const ofPod = entries.filter(
-    (one) => volumes !== path && one.document === document && isUnder(one.path, volumes),
-  )
-  const own = textOf(container, 'entrypoint', 'command', 'args', 'environment', 'env', 'configs')
-  return [own, ...ofPod.map(({ text }) => text)].join(' ')
+const POD_SOURCE = /\.volumes\.(?:.*\.)?(?:configMap\.name|secret\.name|secret\.secretName)$/
+/** A mounted folder of configuration files. */
+const FOLDER = /^[./][^:]*(?<!\.\w{3,4}):.*(?:etc|conf)/
+
+/** Returns the sources of the files that a container mounts, or undefined if it may have any file. */
+export function mountsOf(container: Container, entries: readonly Entry[]): string[] | undefined {
+  const [root] = container
+  if (!root.path.startsWith('services.'))
+    return entries.flatMap(({ path, text, document }) =>
+      document === root.document && POD_SOURCE.test(`.${path}`) ? text : [],
+    )
+  const mounts = container.filter(({ path }) => /\.(?:configs|volumes)(?:\.source)?$/.test(path))
+  if (textOf(container, 'extends') || mounts.some(({ text }) => FOLDER.test(text))) return undefined
+  return mounts.map(({ text }) => text.replace(/:.*/, ''))
 }
 
 export interface Command {

@@ -4,7 +4,7 @@
  */
 import { PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
-import { namesOfEmbedded, namesOfPath, signsOf, targetOf } from './files.ts'
+import { composeFileIn, namesOfPath, ownFileOf, pathsOf, resourceAt, signsOf } from './files.ts'
 import {
   type Command,
   type Container,
@@ -12,9 +12,10 @@ import {
   commandsIn,
   containersIn,
   covers,
-  inputsOf,
+  mountsOf,
   textOf,
 } from './launches.ts'
+import { parseOutline } from './parse.ts'
 import { entriesWithValue, isInFile, type Written } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
 import { PRINTERS } from './scripts.ts'
@@ -31,7 +32,9 @@ function startsOf(program: string): RegExp[] {
   ].map((source) => new RegExp(source))
 }
 
-const JVM = [/^(?=.*-D(?:akka|pekko|config)\.).*(?:\bjava |JAVA_\w{1,30}[ =])/]
+const CLUSTER_MODE = /--cluster-enabled[ =]yes\b|\bbitnami\w{0,20}\/(?:redis|valkey)-cluster\b/
+
+const JVM = [/^(?=.*-D(?:akka|pekko)\.).*(?:\bjava |JAVA_\w{1,30}[ =])/]
 
 /** By the systems' ids, the command lines that start a node. */
 const NODES: Readonly<Record<string, readonly RegExp[]>> = {
@@ -42,11 +45,10 @@ const NODES: Readonly<Record<string, readonly RegExp[]>> = {
   alertmanager: startsOf('alertmanager'),
   cassandra: [...startsOf('cassandra'), /\bcassandra -f\b/],
   redis: [
-    /--cluster-enabled[ =]yes\b/,
+    CLUSTER_MODE,
     /^(?=.*(?:redis|valkey)).*--cluster-node-timeout\b/,
     // A file or a variable may switch cluster mode on.
     /(?:(?:redis|valkey)-server|^\S{0,200}(?:redis|valkey)(?::\S{1,200})?) (?:\$|\S{1,200}\.conf\b)/,
-    /\bbitnami\w{0,20}\/(?:redis|valkey)-cluster\b/,
   ],
   akka: JVM,
   pekko: JVM,
@@ -64,13 +66,15 @@ const JOIN = /-memberlist\.join\b/
 const STOCK_IMAGE = new RegExp(`redis|valkey|consul|cassandra|loki|mimir|alertmanager|${PLACEHOLDER}`)
 
 interface Source {
+  /** The text as it was given, with its headings. */
+  readonly input: string
   /** The text with its templates. */
   readonly original: string
+  /** The text without its templates and comments. */
+  readonly code: string
   readonly entries: readonly Entry[]
   /** The part of the text that each line belongs to. */
   readonly parts: readonly number[]
-  /** The path of each line's file, if the text gives it. */
-  readonly paths: readonly (string | undefined)[]
 }
 
 interface Search {
@@ -79,11 +83,18 @@ interface Search {
   /** The lines that set it. If there are many, `findByName` keeps only the last ones. */
   readonly lines: readonly number[]
   readonly startsNode: (commandLine: string) => boolean
+  /** Whether it is a node whatever its file says. A Redis that reads another file may be a cache. */
+  readonly isSurelyNode: (commandLine: string) => boolean
+  /** The path of each line's file, if the text gives it. */
+  readonly paths: readonly (string | undefined)[]
 }
 
 export function findNodeWithout(written: readonly Written[], source: Source): readonly ConfigError[] {
   const code = withExpressions(source.original)
-  const containers = containersIn(source.entries)
+  const hasContainers = containersIn(source.entries).length > 0
+  const entries = hasContainers ? source.entries : parseOutline(composeFileIn(source.input, source.code))
+  const containers = containersIn(entries)
+  const paths = pathsOf(source.input)
   const commands = commandsIn(code)
   for (const one of written) {
     const { system, setting } = one
@@ -94,18 +105,17 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
       key: new RegExp(anySpellingOf(setting.key), 'i'),
       lines,
       startsNode: (text) => starts.some((start) => start.test(text)) && !NO_NODE.test(text),
+      isSurelyNode: (text) => system.id !== 'redis' || CLUSTER_MODE.test(text),
+      paths,
     }
     // One container's script may start several nodes too.
     const script = containers.flat().find((entry) => lines.some((line) => covers(entry, line)))
     const line =
-      containerWithout(search, containers, source.entries) ??
-      commandWithout(
-        search,
-        script ? commands.filter(({ line }) => covers(script, line)) : commands,
-        source,
-      ) ??
+      containerWithout(search, containers, entries) ??
+      commandWithout(search, script ? commands.filter(({ line }) => covers(script, line)) : commands) ??
       fileWithout(search, one, code, source) ??
-      roleWithout(one, source.entries)
+      roleWithout(one, source.entries) ??
+      componentWithout(search, source.entries)
     if (line) return [{ code: 'some-nodes', line, otherLine: lines[0] ?? line, system, setting }]
   }
   return []
@@ -125,16 +135,17 @@ function nodesAmong(containers: readonly Container[], { key, startsNode }: Searc
 }
 
 /**
- * Returns for each node whether it reads one of these files, each given by its names. A name that no node uses rules
- * nothing out, because the file may be in their image or in a mounted folder.
+ * Returns for each node whether it may read one of these files, each given by its names. `inputs` has what each node
+ * names, or undefined if it may read anything. A name that no node uses rules nothing out, because the file may be in
+ * their image.
  */
-function readersOf(files: readonly string[][], nodes: readonly string[]): boolean[] {
+function readersOf(files: readonly string[][], inputs: readonly (string | undefined)[]): boolean[] {
   // A name counts as a whole word, or as whole steps of a path.
-  const texts = nodes.map((node) => `/${node.replace(/[ =:]/g, '/')}/`)
+  const texts = inputs.map((text) => (text === undefined ? text : `/${text.replace(/[ =]/g, '/')}/`))
   const used = files.map((names) =>
-    names.map((name) => `/${name}/`).filter((name) => texts.some((text) => text.includes(name))),
+    names.map((name) => `/${name}/`).filter((name) => texts.some((text) => text?.includes(name))),
   )
-  return texts.map((text) => used.some((names) => names.every((name) => text.includes(name))))
+  return texts.map((text) => used.some((names) => names.every((name) => text?.includes(name) ?? true)))
 }
 
 /** Returns the line of a node that neither has the setting nor reads a file with it. */
@@ -151,10 +162,11 @@ function containerWithout(
     const holders = entries.filter((entry) => covers(entry, line))
     return holders.length === 0 || holders.some((entry) => !own.has(entry))
   })
-  const inputs = nodes.map((node) => inputsOf(node, entries))
   const reads = readersOf(
-    shared.map((line) => namesOfEmbedded(line, entries)),
-    inputs,
+    shared.map((line) => namesOfPath(resourceAt(line, entries) ?? search.paths[line - 1])),
+    nodes.map((node) =>
+      search.isSurelyNode(commandLineOf(node)) ? mountsOf(node, entries)?.join(' ') : undefined,
+    ),
   )
   const hasSetting = (node: Container): boolean =>
     node.some(({ path, text }) => search.key.test(`${path} ${text}`))
@@ -162,12 +174,14 @@ function containerWithout(
 }
 
 const ASSIGNMENT = /^(?:(?:export|local|readonly|ENV) )?(?!ExecStart)(\w+)\+?=/
+const COPY = /^(?:sudo )?(?:cp|ln|sed|envsubst) /
+/** A variable or a folder may supply any file. */
+const ANY_FILE = /\$|-config-dir\b/
 
 /** Like `containerWithout`. A command gets the setting as its own argument, or through a variable. */
 function commandWithout(
-  { key, lines, startsNode }: Search,
+  { key, lines, startsNode, isSurelyNode, paths }: Search,
   commands: readonly Command[],
-  { paths }: Source,
 ): number | undefined {
   const variables = new Set<string>()
   const hasSetting = ({ text }: Command): boolean =>
@@ -187,9 +201,11 @@ function commandWithout(
   )
   // A variable that no command names is in the environment of all.
   if (shared.length === 0 && !nodes.some(hasSetting)) return undefined
+  const copies = commands.filter(({ text }) => COPY.test(text))
+  const isCopied = (name: string): boolean => copies.some(({ text }) => text.includes(name))
   const reads = readersOf(
-    shared.map((at) => namesOfPath(paths[at - 1])),
-    nodes.map(({ text }) => text),
+    shared.map((at) => namesOfPath(paths[at - 1])).map((names) => (names.some(isCopied) ? [] : names)),
+    nodes.map(({ text }) => (isSurelyNode(text) && !ANY_FILE.test(text) ? text : undefined)),
   )
   return nodes.find((node, index) => !hasSetting(node) && !reads[index])?.line
 }
@@ -201,9 +217,9 @@ function fileWithout(
   source: Source,
 ): number | undefined {
   const lines = code.split('\n')
-  const targetAt = (line: number): string | undefined => targetOf(lines[line - 1] ?? '')
-  if (!entries.every((entry) => isInFile(entry) || targetAt(entry.line))) return undefined
-  const fileAt = (line: number): string | number | undefined => targetAt(line) ?? source.parts[line - 1]
+  const ownFileAt = (line: number): string | undefined => ownFileOf(lines[line - 1] ?? '')
+  if (!entries.every((entry) => isInFile(entry) || ownFileAt(entry.line))) return undefined
+  const fileAt = (line: number): string | number | undefined => ownFileAt(line) ?? source.parts[line - 1]
   const signs = signsOf(system, code, source.entries)
   // `findByName` may have left lines out, but a parser finds them all.
   const settings = entries.some(({ spelling }) => spelling)
@@ -222,4 +238,21 @@ function roleWithout({ system, entries: own }: Written, entries: readonly Entry[
   if (system.id !== 'consul' || served.length !== 1) return undefined
   const other = roles.find((role) => role !== served[0])
   return entries.find(({ path, text }) => path === `${other}.enabled` && text === 'true')?.line
+}
+
+const EXTRA_ARGS = /^(?:loki\.|mimir[\w-]*\.)?(\w+)\.extraArgs\b/
+/** The components of Loki's and Mimir's charts that take part in the gossip. */
+const COMPONENT =
+  /^(?:loki\.|mimir[\w-]*\.)?(singleBinary|read|write|backend|distributor|ingester|querier|ruler|store_gateway)\.replicas$/
+
+/** Grafana's Helm charts give flags to each component separately, except under `global`. */
+function componentWithout({ lines }: Search, entries: readonly Entry[]): number | undefined {
+  const served = lines.map(
+    (line) => EXTRA_ARGS.exec(entries.find((entry) => covers(entry, line))?.path ?? '')?.[1],
+  )
+  if (served.some((name) => name === undefined || name === 'global' || name === 'defaults')) return undefined
+  return entries.find(({ path, text }) => {
+    const [, name] = COMPONENT.exec(path) ?? []
+    return name !== undefined && !served.includes(name) && Number(text) > 0
+  })?.line
 }

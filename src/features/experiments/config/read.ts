@@ -9,7 +9,7 @@ import { findTwoCharts, ignoredByChart } from './charts.ts'
 import { lineAt, tidy, withoutComments, withoutTemplates, withPassedVariables } from './clean.ts'
 import { findConditional } from './conditions.ts'
 import type { Entry } from './entries.ts'
-import { isJoined, partsOf, pathsOf } from './files.ts'
+import { joinedLinesOf, partsOf } from './files.ts'
 import { type Form, formsOf } from './forms.ts'
 import { readGo } from './go.ts'
 import { findMisspelt } from './misspelt.ts'
@@ -134,12 +134,14 @@ export function readConfig(input: string, chosenId?: string): Config {
     !grafana.hasLoki &&
     ofLoki.every(({ entries }) => entries.every((one) => grafanaOwnerOf(one) === null))
   const parts = partsOf(input, detected, source.entries)
+  const joined = joinedLinesOf(input)
   const systems = detected.map((system) => {
     const toEdit = new Map<string, Entry>()
     const found = written.flatMap((one) => {
       if (one.system !== system) return []
       // A program may combine its strings in any order.
-      const isOrdered = !isSpreadOverStrings(one.setting.key, pasted) && !isJoined(input)
+      const isOrdered =
+        !isSpreadOverStrings(one.setting.key, pasted) && !one.entries.some(({ line }) => joined[line - 1])
       const inForce = withoutOverridden(one, isOrdered ? parts : [])
       // What a wrapper only inherits may serve other clusters too, so the advice must not change it.
       const own = inForce.findLast((entry) => !isAkkaOrPekko(system) || wrapperOf(entry) === wrapper)
@@ -183,7 +185,7 @@ export function readConfig(input: string, chosenId?: string): Config {
       ...findTemplated(detected, written, original),
     )
   if (errors.every(({ code }) => code === 'placeholder'))
-    errors.push(...findNodeWithout(written, { ...source, parts, paths: pathsOf(input) }))
+    errors.push(...findNodeWithout(written, { ...source, input, parts }))
   // These only look like settings, so any other error may come from reading them as such.
   const lookalike = findEdit(detected, written, text) ?? findCommentInGrep(written, code)
   const isNamed = chosenId === TEMPO.id || detected.some(({ id }) => id === chosenId)

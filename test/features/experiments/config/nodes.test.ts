@@ -137,6 +137,21 @@ describe('Compose', () => {
     expect(outcome(withSecond('cluster-node-timeout 9000', 'configs: [redis-b]'))).toBe('9000')
     expect(outcome(withSecond('appendonly yes', 'configs: [redis-b]'))).toBe('some-nodes: hostname: b')
     expect(outcome(withSecond('appendonly yes'))).toBe('some-nodes: hostname: b')
+    expect(outcome(withSecond('appendonly yes', 'extends: a'))).toBe('9000')
+  })
+
+  test.each([
+    ['./a.hcl:/consul/config/b.hcl:ro', '6'],
+    ['{ type: bind, source: ./a.hcl, target: /a.hcl }', '6'],
+    ['.:/consul/config', '6'],
+    ['./b.hcl:/consul/config/a.hcl', 'some-nodes: hostname: b'],
+    ['./data:/consul/data', 'some-nodes: hostname: b'],
+  ])('with a pasted file that one service mounts, another with %s gives %s', (volume, expected) => {
+    const agent = (name, own) =>
+      service(name, `hostname: ${name}`, 'command: consul agent', 'volumes:', `  - ${own}`)
+    const services = `==> compose.yml <==\n${compose(agent('a', './a.hcl:/consul/config/a.hcl'), agent('b', volume))}`
+    const file = '==> a.hcl <==\ngossip_lan { suspicion_mult = 6 }\n'
+    expect([services + file, file + services].map(outcome)).toEqual([expected, expected])
   })
 
   test('a file that all may read supplies what a flag does not', () => {
@@ -190,20 +205,29 @@ spec:
     expect(outcome(pod)).toBe('2000')
   })
 
-  const file = (key) => `  ${key}: |\n    memberlist:\n      gossip_nodes: 5\n`
-  const configMap = (name) => `kind: ConfigMap\ndata:\n${file('a.yaml')}metadata:\n  name: ${name}\n---\n`
-  const reader = (name, map, key = 'a.yaml') =>
-    set(name, `- -config.file=/etc/${key}`).replace(
-      '---',
-      `  volumes:\n    - configMap:\n        name: ${map}\n---`,
-    )
+  const FILE = 'a.yaml: |\n    memberlist:\n      gossip_nodes: 5\n'
+  const configMap = (name) => `kind: ConfigMap\ndata:\n  ${FILE}metadata:\n  name: ${name}\n---\n`
+  const mounting = (name, volume) =>
+    set(name, '- -config.file=/etc/mimir/a.yaml').replace('---', `  volumes:\n    - ${volume}\n---`)
+  const reader = (name, map) => mounting(name, `{ name: mimir, configMap: { name: ${map} } }`)
 
-  test('a ConfigMap reaches only the pods that mount it, and a key only the containers that name it', () => {
+  test('a ConfigMap reaches only the pods that mount it', () => {
     const first = configMap('mimir') + reader('ingester', 'mimir')
     expect(outcome(first + reader('querier', 'mimir'))).toBe('5')
     expect(outcome(first + configMap('mimir-b') + reader('querier', 'mimir-b'))).toBe('5')
     expect(outcome(first + reader('querier', 'mimir-b'))).toBe('some-nodes: - name: querier')
-    expect(outcome(first + reader('querier', 'mimir', 'b.yaml'))).toBe('some-nodes: - name: querier')
+    const ofTempo = (text) => text.replaceAll('mimir', 'tempo')
+    expect(outcome(ofTempo(first + reader('querier', 'mimir-b')))).toBe('some-nodes: - name: querier')
+  })
+
+  test('so does a Secret', () => {
+    const secret = `kind: Secret\nmetadata:\n  name: a\nstringData:\n  ${FILE}---\n`
+    const withSecond = (name) =>
+      secret +
+      mounting('ingester', 'secret: { secretName: a }') +
+      mounting('querier', `secret: { secretName: ${name} }`)
+    expect(outcome(withSecond('a'))).toBe('5')
+    expect(outcome(withSecond('b'))).toBe('some-nodes: - name: querier')
   })
 
   test('the smoke test of Mimir’s chart is no node', () => {
@@ -232,24 +256,37 @@ describe('commands', () => {
     expect(outcome(before + other)).toBe(`some-nodes: ${other}`)
   })
 
+  const withFile = (path) => `redis-server ${path} --cluster-enabled yes`
+
   test.each([
     'echo "cluster-node-timeout 9000" >> a/a.conf\n',
     'cat > a/a.conf <<EOF\ncluster-node-timeout 9000\nEOF\n',
     'cat <<"END" | tee ./a/a.conf\ncluster-node-timeout 9000\nEND\n',
     '==> a/a.conf <==\ncluster-node-timeout 9000\n==> start.sh <==\n',
-  ])('the file of %j reaches only the commands that name it', (file) => {
-    const withSecond = (command) => outcome(`${file}redis-server a/a.conf --port 1 &\n${command}`)
-    expect(withSecond('redis-server /srv/a/a.conf --port 2')).toBe('9000')
-    expect(withSecond(`${NODE} ${TIMEOUT}`)).toBe('9000')
-    for (const other of ['redis-server a/extra.conf', 'redis-server b/a.conf', NODE])
+    '$ cat a/a.conf\ncluster-node-timeout 9000\n$ cat start.sh\n',
+    '# a/a.conf\ncluster-node-timeout 9000\n# start.sh\n',
+  ])('the file of %j reaches only the commands that may read it', (file) => {
+    const withSecond = (command, path = 'a/a.conf') => outcome(`${file}${withFile(path)} &\n${command}`)
+    for (const other of [
+      withFile('/srv/a/a.conf'),
+      withFile('$CONF'),
+      `cp a/a.conf b/\n${withFile('b/a.conf')}`,
+      `${NODE} ${TIMEOUT}`,
+      'redis-server cache.conf',
+    ])
+      expect(withSecond(other)).toBe('9000')
+    for (const other of [withFile('a/extra.conf'), withFile('b/a.conf'), NODE])
       expect(withSecond(other)).toBe(`some-nodes: ${other}`)
+    expect(withSecond(NODE, '/etc/a.conf')).toBe(`some-nodes: ${NODE}`)
   })
 
-  test('a JVM reads the file that it names', () => {
-    const start = (file) => `java -Dconfig.file=${file} -jar shop.jar`
-    const first = `cat > a.conf <<EOF\nakka.cluster.failure-detector.threshold = 12\nEOF\n${start('a.conf')} &\n`
-    expect(outcome(first + start('a.conf'))).toBe('12')
-    expect(outcome(first + start('b.conf'))).toBe(`some-nodes: ${start('b.conf')}`)
+  test('an agent that reads a folder may read the file', () => {
+    const first =
+      '==> a.hcl <==\ngossip_lan { suspicion_mult = 6 }\n==> start.sh <==\nconsul agent -config-file=a.hcl\n'
+    expect(outcome(`${first}consul agent -config-dir=.`)).toBe('6')
+    expect(outcome(`${first}consul agent -config-file=b.hcl`)).toBe(
+      'some-nodes: consul agent -config-file=b.hcl',
+    )
   })
 
   test('the commands of one container are told apart', () => {
@@ -321,6 +358,7 @@ describe('the files of several nodes', () => {
     expect(outcome(first + provider('b') + transport)).toBe(`some-nodes: ${provider('b').trim()}`)
     expect(outcome(first + provider('b') + threshold(10))).toBe(`conflict: ${threshold(12).trim()}`)
     expect(outcome(threshold(10) + first)).toBe('12')
+    expect(outcome(`${system}.actor.provider = local\n${first}`)).toBe('12')
   })
 
   test.each([
@@ -329,9 +367,42 @@ describe('the files of several nodes', () => {
     ['$ cat 7000.conf 7001.conf', 'conflict: cluster-node-timeout 5000'],
     ['$ cat node-*.conf | grep timeout', 'conflict: cluster-node-timeout 5000'],
     ['$ grep "^cluster.*timeout" redis.conf', '9000'],
+    ['$ grep -Rh timeout 700?', 'conflict: cluster-node-timeout 5000'],
+    ['$ cat 700{0,1}/redis.conf', 'conflict: cluster-node-timeout 5000'],
     ['$ cat redis.conf', '9000'],
+    ["root@db:~# grep -Ev '^\\s*(#|$)' redis.conf", '9000'],
+    ['$ cat redis.conf | sort -r', '9000'],
+    ['$ cat /etc/*release\nID=debian\n$ cat redis.conf', '9000'],
   ])('two values below %j give %s', (command, expected) => {
     expect(outcome(`${command}\ncluster-node-timeout 5000\n${timeout}`)).toBe(expected)
+  })
+
+  test.each(['#/redis.conf:', 'node#.conf:12:', 'redis-#: '])(
+    'each that grep shows as %j needs it',
+    (prefix) => {
+      const found = (node, ...lines) => lines.map((line) => `${prefix.replace('#', node)}${line}\n`).join('')
+      const first = found(1, 'cluster-enabled yes', timeout)
+      expect(outcome(first + found(2, 'cluster-enabled yes', timeout))).toBe('9000')
+      const without = found(2, 'cluster-enabled yes')
+      expect(outcome(first + without)).toBe(`some-nodes: ${without.trim()}`)
+      expect(outcome(`3:cluster-enabled yes\n5:${timeout}\n9:cluster-enabled yes`)).toBe('9000')
+    },
+  )
+
+  test('so does each of Consul’s JSON files on a single line', () => {
+    const [server, client] = [
+      '{"data_dir": "/a", "gossip_lan": {"suspicion_mult": 6}}',
+      '{"ui": true, "data_dir": "/b"}',
+    ]
+    expect(outcome(`==> a.json <==\n${server}\n==> b.json <==\n${client}`)).toBe(`some-nodes: ${client}`)
+  })
+
+  test('each component of Loki’s chart that runs needs its own flag', () => {
+    const flag = '  extraArgs:\n    - -memberlist.gossip-nodes=5\n'
+    const values = (owner, replicas) => `${owner}:\n${flag}querier:\n  replicas: ${replicas}\n`
+    expect(outcome(values('ingester', 2))).toBe('some-nodes: replicas: 2')
+    for (const text of [values('ingester', 0), values('ingester', 2) + flag, values('global', 2)])
+      expect(outcome(text)).toBe('5')
   })
 
   test('Consul’s files may be those of one node or of several', () => {
