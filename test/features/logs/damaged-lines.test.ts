@@ -57,7 +57,7 @@ test('lines of one length under their headings are not taken for wrapped ones', 
 test('a name that stays cut in two is refused', async () => {
   const down = (name) => `2027-01-05T10:08:00.000Z [INFO] serf: EventMemberFailed: ${name}`
   const { stderr, code } = await run([down('ce'), 'dar <redacted>', ...CONSUL])
-  expect(stderr).toMatch(/cut a member’s name or a JSON string in two at line 1 /)
+  expect(stderr).toMatch(/cut a log entry in two at line 1 /)
   expect(code).toBe(2)
 })
 
@@ -70,7 +70,7 @@ describe('a line that a pager has cut off', () => {
     'se>',
   ])('is refused if it ends in "%s"', async (message) => {
     const { stderr, code } = await run([...CONSUL, consul('08:00', message)])
-    expect(stderr).toMatch(/Line 7 .*a pager has cut it off.*--no-pager/)
+    expect(stderr).toMatch(/Line 7 .*a pager or a narrow window has cut it off.*--no-pager/)
     expect(code).toBe(2)
   })
 

@@ -54,14 +54,65 @@ describe('the source of a mail', () => {
     expect(await eventsIn(source)).toEqual({ code: 'mail-source', file: 'a.log', line })
   })
 
-  test('is known by its header, even if it has a single break', async () => {
-    const source = `Content-Transfer-Encoding: quoted-printable\r\n\r\n${encode(failure)}`
+  test.each(['quoted-printable', 'base64'])('is known by a header that says %s', async (encoding) => {
+    const source = `${failure}\r\n\r\nContent-Transfer-Encoding: ${encoding}\r\n\r\nMjAyNg`
     expect(await eventsIn(source)).toMatchObject({ code: 'mail-source', line: 3 })
   })
 
-  test('is not a log with some empty values', async () => {
-    const empty = '2026/03/04 09:10:01 [INFO] agent: Synced the checks of this node: error='.padStart(75)
-    expect(await eventsIn([failure, empty, empty].join('\n'))).toHaveLength(1)
+  test('may be broken at 78 columns', async () => {
+    const broken = `${failure.slice(0, 77)}=\n${failure.slice(77)}\n`
+    expect(await eventsIn(broken.repeat(2))).toMatchObject({ code: 'mail-source', line: 1 })
+  })
+
+  test.each(['2026/03/04 09:10:01 [INFO] agent: Synced all the checks of this node: error=', '='.repeat(76)])(
+    'is not a log with lines such as %s',
+    async (line) => {
+      const short = '2026/03/04 09:10:00 [INFO] serf: EventMemberFailed: cedar 10.0.0.3'
+      expect(await eventsIn([line, line, line, short].join('\n'))).toHaveLength(1)
+    },
+  )
+})
+
+describe('a log that was wrapped twice', () => {
+  test.each([
+    ['a piece is left over', input('../../interop/captures/serf-outage/web-2.log'), 80],
+    ['a name would get a space', sample('valkey-logfmt'), 120],
+  ])('is refused if %s', async (_, log, width) => {
+    expect(await eventsIn(wrap(wrap(log, 'terminal', width), 'mail', 72))).toMatchObject({
+      code: 'wrapped-name',
+    })
+  })
+
+  test.each(['...', '--', '(repeated 12 times)', 'Here I restarted it.', '^C'])(
+    'is not one with %j below its lines',
+    async (remark) => {
+      const suspect = '2026/03/04 09:10:00 [INFO] memberlist: Suspect web-9 has failed, no acks received'
+      const paste = `${suspect}\n${remark}\n`.repeat(3)
+      expect(await eventsIn(wrap(paste, 'mail', 72))).toEqual(await eventsIn(paste))
+    },
+  )
+})
+
+describe('a log that was cut at a column', () => {
+  const cut = (text, width) => text.replace(new RegExp(`(?<=^.{${width}}).+`, 'gm'), '')
+
+  // A single cut line looks like the longest line of any log.
+  const names = sampleNames.filter((name) => sample(name).match(/^.{101}/gm)?.length > 1)
+
+  test.each(names)('%s is refused, unless it gives the same members and states', async (name) => {
+    const beliefsIn = (events) => events.map(({ kind, subject }) => [kind, subject])
+    const events = await eventsIn(cut(sample(name), 100))
+    if (events.code) expect(events.code).toMatch(/^(cut-line|no-events|no-times)$/)
+    else expect(beliefsIn(events)).toEqual(beliefsIn(await eventsIn(sample(name))))
+  })
+
+  test('invents no member', async () => {
+    const log = ['Failed', 'Join'].map(
+      (what) => `2026/03/04 09:10:00 [INFO] serf: EventMember${what}: consul-3 10.0.0.3`,
+    )
+    expect(await eventsIn(cut(log.join('\n'), 57))).toEqual({ code: 'cut-line', file: 'a.log', line: 1 })
+    expect(await eventsIn(log.map((line) => line.padEnd(100)).join('\n'))).toHaveLength(2)
+    expect(await eventsIn([log[0], log[1].replace('consul-3', 'consul-312')].join('\n'))).toHaveLength(2)
   })
 })
 

@@ -3,7 +3,7 @@ import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
-import { brokenStringIn, createMailCheck } from './unreadable.ts'
+import { brokenStringIn, createCutCheck, createMailCheck } from './unreadable.ts'
 import { createLineJoiner } from './wrapped-lines.ts'
 
 /** The part of a browser's `File` that the reader needs. */
@@ -76,15 +76,16 @@ export async function readLines(
     if (text.length > limits.lineLength)
       throw new LogError({ code: 'line-too-long', file: file.name, maximum: limits.lineLength })
   }
+  const [mail, cut] = [createMailCheck(), createCutCheck()]
   const passOn: Handlers['onLine'] = (text, isBlankPadding) => {
     checkLength(text)
+    cut.push(text)
     onLine(text, isBlankPadding)
   }
   const refuseWrap = (line: number): never => {
     throw new LogError({ code: 'wrapped-name', file: file.name, line })
   }
   const joiner = createLineJoiner(passOn, refuseWrap)
-  const mail = createMailCheck()
   const emit = (text: string): void => {
     // Searching for single characters is many times faster than either pattern.
     const isClean = !MARKS.some((mark) => text.includes(mark))
@@ -128,9 +129,12 @@ export async function readLines(
   }
   rest += splitRecords?.() ?? ''
   if (rest !== '') emit(rest)
-  const line = mail.firstBreak()
-  if (line) throw new LogError({ code: 'mail-source', file: file.name, line })
+  const refuse = (code: 'mail-source' | 'cut-line', line?: number): void => {
+    if (line) throw new LogError({ code, file: file.name, line })
+  }
+  refuse('mail-source', mail.damagedLine())
   joiner.end()
+  refuse('cut-line', cut.damagedLine())
 }
 
 async function* chunksOf(

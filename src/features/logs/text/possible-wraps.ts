@@ -23,7 +23,7 @@ const SET_APART = /^(?:\s*$|```|\t| {6}|(?:\S+ {2,}){3}\S)/
 /** A line with a level, or a whole JSON record, is no envelope. */
 const WHOLE_RECORD = /\[(?:DEBUG|INFO|WARN|ERR|ERROR)\]|^\{.*\}$/
 
-const unquoted = (line: string): string => (line[0] === '>' ? line.replace(QUOTE_MARKS, '') : line)
+export const unquoted = (line: string): string => (line[0] === '>' ? line.replace(QUOTE_MARKS, '') : line)
 const startOf = (text: string): string =>
   text
     .slice(0, 3 * START_LENGTH)

@@ -1,6 +1,8 @@
 /** Recognises lines about membership that cannot be read whole. Skipping them would lose an outage, or its end. */
 import type { LogLine } from '../../../sim/trace/incident.ts'
 import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
+import { hasTime } from './entries.ts'
+import { startsLogLine } from './envelope.ts'
 
 /** A pager such as journalctl's ends a long line with `>`. That is neither an arrow nor the end of `<redacted>`. */
 const PAGER_MARK = /(?<!<[^<>]{0,80}|[-=])>$/
@@ -31,27 +33,74 @@ export function brokenStringIn(lines: readonly string[]): number {
   })
 }
 
-/** Quoted-printable text has no longer line, and ends each line that goes on with `=`. */
-const ENCODED_WIDTH = 76
-const ENCODING_HEADER = /^content-transfer-encoding: quoted-printable/i
+/** Sees all lines of a file, and then returns the number of a line that shows the damage. */
+interface FileCheck {
+  push(line: string): void
+  damagedLine(): number | undefined
+}
 
-/** Recognises the source of a mail, by its header or else by the ends of its long lines. */
-export function createMailCheck(): { push(line: string): void; firstBreak(): number | undefined } {
-  let [count, breaks, long] = [0, 0, 0]
-  let first: number | undefined
-  let hasHeader = false
+const ENCODING_HEADER = /^content-transfer-encoding: (?:quoted-printable|base64)/i
+/** Quoted-printable text is broken at 76 or 78 columns, or earlier if an escape such as `=3D` would not fit. */
+const [MIN_ENCODED_WIDTH, MAX_ENCODED_WIDTH] = [73, 78]
+
+/** Recognises the encoded source of a mail: by its header, or else because most of its long lines go on after `=`. */
+export function createMailCheck(): FileCheck {
+  let [count, breaks, whole] = [0, 0, 0]
+  let header: number | undefined
+  let firstBreak: number | undefined
+  let above = ''
   return {
     push(line) {
+      if (above.length >= MIN_ENCODED_WIDTH) {
+        const isBreak =
+          above.length <= MAX_ENCODED_WIDTH && /[^=]=$/.test(above) && !(startsLogLine(line) && hasTime(line))
+        if (isBreak) firstBreak ??= count
+        if (isBreak) breaks++
+        else whole++
+      }
       count++
-      if (line.length > ENCODED_WIDTH) long++
-      // The break comes earlier if an escape such as `=3D` would not fit.
-      else if (line.length >= ENCODED_WIDTH - 3 && line.endsWith('=') && !line.endsWith('==')) {
-        breaks++
-        first ??= count
-      } else if (line.length === ENCODED_WIDTH) long++
-      else hasHeader ||= ENCODING_HEADER.test(line)
+      if (ENCODING_HEADER.test(line)) header ??= count
+      above = line
     },
-    firstBreak: () => (hasHeader || breaks > long + 1 ? first : undefined),
+    damagedLine: () => header ?? (breaks > Math.max(1, whole) ? firstBreak : undefined),
+  }
+}
+
+/** By chance, the longest lines of a log are of fewer kinds than this. */
+const CUT_KINDS = 3
+/** These bound the work. */
+const [MAX_CUT_WIDTH, MAX_KINDS] = [1000, 100]
+/** Serf logs an address after the name. */
+const WITHOUT_ADDRESS = /serf: EventMember\w*:?(?: \S*)?$/
+
+const isUnfinished = (text: string): boolean =>
+  WITHOUT_ADDRESS.test(text) ||
+  hasOpenQuote(text) ||
+  text.lastIndexOf('(') > text.lastIndexOf(')') ||
+  (mayHaveMessage(text) && parseEntry(text).length === 0)
+
+/** Recognises a log that was cut at a column: lines of different kinds end there, and none goes beyond it. */
+export function createCutCheck(): FileCheck {
+  let [count, width] = [0, 0]
+  let longest = new Map<string, { readonly text: string; readonly number: number }>()
+  return {
+    push(text) {
+      count++
+      if (text.length > width) [width, longest] = [text.length, new Map()]
+      // Padding makes lines equally long too.
+      if (text.length < width || width > MAX_CUT_WIDTH || text.endsWith('  ') || longest.size >= MAX_KINDS)
+        return
+      // Lines of one kind differ only in their names and numbers.
+      const kind = text.replace(/(EventMember\w*)|[\w.-]+/g, '$1w')
+      if (!longest.has(kind)) longest.set(kind, { text, number: count })
+    },
+    damagedLine() {
+      const kinds = [...longest.values()]
+      const isCut = (text: string): boolean =>
+        (mayHaveMessage(text) || /serf:|memberlist:/.test(text)) &&
+        kinds.length >= (isUnfinished(text) ? 2 : CUT_KINDS)
+      return kinds.find(({ text }) => isCut(text))?.number
+    },
   }
 }
 

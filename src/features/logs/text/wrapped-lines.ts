@@ -6,7 +6,7 @@ import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 import { hasTime, isLogLine } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
 import { isProgramOutput, isWordedHeading, mayBeRestOfLine } from './headings.ts'
-import { areAllWhole, isFromLog, MAX_WIDTH, type Run, runsIn, widthOf } from './possible-wraps.ts'
+import { areAllWhole, isFromLog, MAX_WIDTH, type Run, runsIn, unquoted, widthOf } from './possible-wraps.ts'
 import { hasOpenQuote } from './unreadable.ts'
 
 type OnLine = (text: string, isPadding: boolean) => void
@@ -117,6 +117,22 @@ function chosenTrial(lines: readonly string[]): Trial | undefined {
 }
 
 /**
+ * Returns the index of a line that would say more with the piece below it, or without a space that was put at a break.
+ * Such a log was wrapped twice.
+ */
+function misjoinedIn(lines: readonly string[], { runs }: Trial): number | undefined {
+  return runs.find(({ from, pieces, text }, index) => {
+    const [at, next] = [from + pieces.length, runs[index + 1]]
+    const below = unquoted(next?.from === at ? next.text : (lines[at] ?? ''))
+    // A closing bracket ends one of Akka's lists.
+    const longer = /^[^\s\]]/.test(below) && !isFromLog(below) ? [text + below, `${text} ${below}`] : []
+    const tighter = pieces.slice(1).map((piece) => text.replace(` ${unquoted(piece)}`, () => unquoted(piece)))
+    const count = factsIn(text).length
+    return [...longer, ...tighter].some((other) => factsIn(other).length > count)
+  })?.from
+}
+
+/**
  * Passes on whole lines. Blank padding before the next log line keeps its number. `onUndecided` gets the number of a
  * line that may or may not go on below.
  */
@@ -132,6 +148,8 @@ export function createLineJoiner(
   function passOn(keptLines: number): void {
     const trial = chosenTrial(lines)
     if (trial && isUndecided(trial)) onUndecided(passed + (trial.firstGain ?? 0) + 1)
+    const misjoined = trial && misjoinedIn(lines, trial)
+    if (misjoined !== undefined) onUndecided(passed + misjoined + 1)
     const runs = trial?.runs.toReversed() ?? []
     let index = 0
     while (index < lines.length) {

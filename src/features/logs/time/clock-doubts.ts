@@ -282,7 +282,12 @@ function lateStartDoubt(reading: Reading): ClockDoubt | undefined {
     // The joins after the member's next outage has begun are returns from that one.
     const next = reading.outages.find((one) => one.member === member && one.startMs > startMs)
     const witnesses = failuresIn(outage, reading).filter(({ timeMs }) => timeMs < start.timeMs)
-    const isUnconfirmed = hostCount > 2 && distinct(witnesses.map(({ observer }) => observer)).length === 1
+    const [witness, another] = distinct(witnesses.map(({ observer }) => observer))
+    const isSeenStarting = all.some(
+      ({ observer, timeMs }) =>
+        observer === witness && timeMs >= start.timeMs && timeMs <= start.timeMs + PROBE_LAG_MS,
+    )
+    const isUnconfirmed = hostCount > 2 && witness !== undefined && another === undefined && !isSeenStarting
     const untilMs = isUnconfirmed ? startMs : (next?.startMs ?? Infinity)
     const seen = all.findLast(
       ({ observer, timeMs }) => observer !== member && reporters.includes(observer) && timeMs <= untilMs,

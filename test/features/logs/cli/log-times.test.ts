@@ -332,7 +332,7 @@ test('a start that no peer sees as a return is a restart only if the clocks are 
 test('a failure that only one of several hosts logs before the first start may be from a slow clock', async () => {
   const at = (time, what, name?) => serf(`2026-03-04T${time}Z`, what, name)
   const hosts = {
-    alder: [at('09:09:40', 'Join'), at('09:10:00', 'Failed'), at('09:10:41', 'Join')],
+    alder: [at('09:09:40', 'Join'), at('09:10:00', 'Failed'), at('09:10:48', 'Join')],
     birch: [at('09:10:40', 'Join')],
     cedar: [at('09:10:40', 'Join')],
   }
@@ -340,6 +340,8 @@ test('a failure that only one of several hosts logs before the first start may b
   expect((await read(hosts)).stderr).toMatch(/cedar\.log:2.*cedar starts 1.min after alder/)
   expect(await endingOf(hosts, '--offset=alder=60s')).toEqual(['came-back'])
   expect(await endingOf({ ...hosts, birch: hosts.alder })).toEqual(['restarted'])
+  const alder = hosts.alder.with(-1, at('09:10:41', 'Join'))
+  expect(await endingOf({ ...hosts, alder })).toEqual(['restarted'])
 })
 
 describe('the evidence of a wrong clock', () => {

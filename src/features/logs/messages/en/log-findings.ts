@@ -304,11 +304,11 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         'garbled-name': (file: string, line: number) =>
           `A member’s name in line ${line} of ${file} is not in UTF-8. Open the file in an editor, and save it as UTF-8.`,
         'cut-line': (file: string, line: number) =>
-          `Line ${line} of ${file} seems to be about membership, but a pager has cut it off. Save the log again without one, as journalctl --no-pager does.`,
+          `Line ${line} of ${file} seems to be about membership, but a pager or a narrow window has cut it off. Save the log again with whole lines, as journalctl --no-pager does.`,
         'wrapped-name': (file: string, line: number) =>
-          `A line break seems to cut a member’s name or a JSON string in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
+          `A line break seems to cut a log entry in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
         'mail-source': (file: string, line: number) =>
-          `Line ${line} of ${file} is broken with “=”, as in the source of a mail. Copy the mail as it is displayed, or save its attachment.`,
+          `Line ${line} of ${file} is from the encoded source of a mail. Copy the mail as it is displayed, and save each attachment as a file.`,
         'nested-records': (file: string, line: number, filter: string) =>
           `The JSON at line ${line} of ${file} holds several records. Put each on a line of its own, for example with jq -c '${filter}'.`,
         'not-text': (file: string) => `${file} is not text. Export a binary journal with journalctl first.`,

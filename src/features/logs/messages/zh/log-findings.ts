@@ -213,11 +213,11 @@ export const zhLogFindings = (format: Format): Messages => {
         'garbled-name': (file, line) =>
           `${file} 第 ${line} 行的成员名不是 UTF-8 编码。请用编辑器打开文件，另存为 UTF-8。`,
         'cut-line': (file, line) =>
-          `${file} 第 ${line} 行似乎与成员有关，但被分页器截断了。请不经分页器重新保存日志，例如使用 journalctl --no-pager。`,
+          `${file} 第 ${line} 行似乎与成员有关，但被分页器或过窄的窗口截断了。请重新保存完整的日志，例如使用 journalctl --no-pager。`,
         'wrapped-name': (file, line) =>
-          `${file} 第 ${line} 行起的记录中，成员名或 JSON 字符串似乎被换行断成了两段。请把日志直接保存为文件，不要从终端复制；或者把断开的行接起来。如果下一行是备注，请在它前面加一个空行。`,
+          `${file} 第 ${line} 行起的记录似乎被换行断成了两段。请把日志直接保存为文件，不要从终端复制；或者把断开的行接起来。如果下一行是备注，请在它前面加一个空行。`,
         'mail-source': (file, line) =>
-          `${file} 第 ${line} 行以“=”断行，看起来是邮件源码。请复制邮件显示出来的正文，或保存其附件。`,
+          `${file} 第 ${line} 行来自经过编码的邮件源码。请复制邮件显示出来的正文，并把每个附件另存为文件。`,
         'nested-records': (file, line, filter) =>
           `${file} 第 ${line} 行的 JSON 含有多条记录。请让每条记录各占一行，例如使用 jq -c '${filter}'。`,
         'not-text': (file) => `${file} 不是文本。二进制的 journal 请先用 journalctl 导出。`,
