@@ -106,11 +106,37 @@ describe('a log that was cut at a column', () => {
     else expect(beliefsIn(events)).toEqual(beliefsIn(await eventsIn(sample(name))))
   })
 
+  const serf = (what) => `2026/03/04 09:10:00 [INFO] serf: EventMember${what}`
+  const services = ['db-1', 'web-1', 'seed-1']
+
+  test.each([
+    ['Compose’s padded prefixes', services.map((name) => `${name.padEnd(7)}| ${serf('Failed: web-3')}`), 3],
+    [
+      'events of equal length',
+      ['Failed: web-9 10.0.0.9', 'Join: web-10 10.0.0.10', 'Update: web-888888888'].map(serf),
+      2,
+    ],
+    [
+      'a table',
+      ['Failed: a 10.0.0.1', 'Join: a 10.0.0.1', 'Leave: a 10.0.0.1'].map(
+        (one) => `${serf(one).padEnd(80)}|`,
+      ),
+      3,
+    ],
+  ])('is not one with %s', async (_, lines, count) =>
+    expect(await eventsIn(lines.join('\n'))).toHaveLength(count),
+  )
+
   test('invents no member', async () => {
     const log = ['Failed', 'Join'].map(
       (what) => `2026/03/04 09:10:00 [INFO] serf: EventMember${what}: consul-3 10.0.0.3`,
     )
     expect(await eventsIn(cut(log.join('\n'), 57))).toEqual({ code: 'cut-line', file: 'a.log', line: 1 })
+    const command = 'me@alder:~$ journalctl -u consul --since yesterday | grep EventMember'
+    expect(await eventsIn(`${command}\n${cut(log.join('\n'), 57)}`)).toMatchObject({
+      code: 'cut-line',
+      line: 2,
+    })
     expect(await eventsIn(log.map((line) => line.padEnd(100)).join('\n'))).toHaveLength(2)
     expect(await eventsIn([log[0], log[1].replace('consul-3', 'consul-312')].join('\n'))).toHaveLength(2)
   })

@@ -22,10 +22,13 @@ export function partsOf(input: string, systems: readonly System[], entries: read
 }
 
 const COMMAND = new RegExp(`${PROMPT}(.*)`)
-/** A quoted pattern and the rest of a pipeline name no files. */
-const NO_FILES = /'[^']*'|"[^"]*"|\|.*/g
-/** A wildcard, a recursive search, or a second file. */
-const SEVERAL_FILES = /^(?:cat|grep)\b.*(?:[*?[{]|\s-\w{0,9}[rR]|\.(?:conf|ya?ml) \S{1,200}\.(?:conf|ya?ml))/
+const FILE_NAME = String.raw`\S{1,200}\.(?:conf|ya?ml|hcl|json)\b`
+/** A quoted pattern, a variable and the rest of a pipeline name no second file. */
+const NO_FILES = /'[^']*'|"[^"]*"|\$\{\w+\}|\|.*/g
+/** A wildcard in the last argument, a recursive search, or a second file. */
+const SEVERAL_FILES = new RegExp(
+  String.raw`^(?:cat|grep)\b.*(?:[*?[{]\S*\s*$|\s-\w{0,9}[rR]| ${FILE_NAME} ${FILE_NAME})`,
+)
 
 /** Returns for each line whether the command above it printed several files. Any such line may begin another file. */
 export function joinedLinesOf(input: string): boolean[] {
@@ -74,7 +77,10 @@ function parsedSignsOf(system: System, entries: readonly Entry[]): number[] {
 
 const TARGET = /(?:\s>>? ?|\btee (?:-a )?)["']?([^\s"']+)/
 const HEREDOC = /<<-? ?["']?(\w+)/
-const HEADING = /^(?:==>|\$ (?:sudo )?cat) (\S+)|^#+ (\S{1,200}\.(?:conf|ya?ml|hcl|json))\W*$/
+/** Any command ends the file above it, but only some name the next one. */
+const HEADING = new RegExp(
+  String.raw`^==> (\S+)|^#+ (${FILE_NAME})|${PROMPT}(?:(?:cat|less|more) (\S+)\s*$)?`,
+)
 
 const targetOf = (line: string): string | undefined => TARGET.exec(line)?.[1]
 
@@ -90,7 +96,8 @@ export function pathsOf(input: string): (string | undefined)[] {
     if (end) heredoc = { end, target: targetOf(line) }
     else if (line.trim() === heredoc?.end) heredoc = undefined
     if (heredoc) return heredoc.target
-    heading = HEADING.exec(line)?.slice(1).find(Boolean) ?? heading
+    const match = HEADING.exec(line)
+    if (match) heading = match.slice(1).find(Boolean)
     return targetOf(line) ?? heading
   })
 }

@@ -1,4 +1,5 @@
 /** Lists what a text starts: the containers of Compose or Kubernetes, and the commands of a script or a unit file. */
+import { PLACEHOLDER } from './clean.ts'
 import type { Entry } from './entries.ts'
 
 /** The entries of a service in Compose or of a container in Kubernetes. The first is the mapping itself. */
@@ -45,19 +46,22 @@ export const commandLineOf = (container: Container): string =>
   textOf(container, 'image', 'entrypoint', 'command', 'args', 'environment', 'env')
 
 const POD_SOURCE = /\.volumes\.(?:.*\.)?(?:configMap\.name|secret\.name|secret\.secretName)$/
-/** A mounted folder of configuration files. */
-const FOLDER = /^[./][^:]*(?<!\.\w{3,4}):.*(?:etc|conf)/
+const SERVICE_SOURCE = /\.(?:configs|volumes)(?:\.source)?$/
+
+const sourceOf = (mount: string): string => mount.replace(/:.*/, '')
+/** A source without an extension is a folder. One for data or logs holds no configuration. */
+const isFolder = (mount: string): boolean => !/\w\.\w{3,4}$/.test(sourceOf(mount)) && !/data|log/.test(mount)
 
 /** Returns the sources of the files that a container mounts, or undefined if it may have any file. */
 export function mountsOf(container: Container, entries: readonly Entry[]): string[] | undefined {
   const [root] = container
-  if (!root.path.startsWith('services.'))
-    return entries.flatMap(({ path, text, document }) =>
-      document === root.document && POD_SOURCE.test(`.${path}`) ? text : [],
-    )
-  const mounts = container.filter(({ path }) => /\.(?:configs|volumes)(?:\.source)?$/.test(path))
-  if (textOf(container, 'extends') || mounts.some(({ text }) => FOLDER.test(text))) return undefined
-  return mounts.map(({ text }) => text.replace(/:.*/, ''))
+  const mounts = root.path.startsWith('services.')
+    ? container.filter(({ path, text }) => text !== '' && SERVICE_SOURCE.test(path))
+    : entries.filter(({ path, document }) => document === root.document && POD_SOURCE.test(`.${path}`))
+  const isOpen = ({ path, text }: Entry): boolean =>
+    text.includes(PLACEHOLDER) || (/\.volumes(?:\.source)?$/.test(path) && isFolder(text))
+  if (textOf(container, 'extends', 'volumes_from') || mounts.some(isOpen)) return undefined
+  return mounts.map(({ text }) => sourceOf(text))
 }
 
 export interface Command {

@@ -65,6 +65,8 @@ const JOIN = /-memberlist\.join\b/
 /** These images also run clients and scripts, so two of their containers need not both be nodes. */
 const STOCK_IMAGE = new RegExp(`redis|valkey|consul|cassandra|loki|mimir|alertmanager|${PLACEHOLDER}`)
 
+const COPY = /^(?:sudo )?(?:cp|ln|install|sed|envsubst|cat [^<>]{1,200} >) /
+
 interface Source {
   /** The text as it was given, with its headings. */
   readonly input: string
@@ -85,8 +87,8 @@ interface Search {
   readonly startsNode: (commandLine: string) => boolean
   /** Whether it is a node whatever its file says. A Redis that reads another file may be a cache. */
   readonly isSurelyNode: (commandLine: string) => boolean
-  /** The path of each line's file, if the text gives it. */
-  readonly paths: readonly (string | undefined)[]
+  /** Returns the path of a line's file, if the text gives it and makes no copy of that file or its folder. */
+  readonly pathAt: (line: number) => string | undefined
 }
 
 export function findNodeWithout(written: readonly Written[], source: Source): readonly ConfigError[] {
@@ -94,8 +96,13 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
   const hasContainers = containersIn(source.entries).length > 0
   const entries = hasContainers ? source.entries : parseOutline(composeFileIn(source.input, source.code))
   const containers = containersIn(entries)
-  const paths = pathsOf(source.input)
   const commands = commandsIn(code)
+  const paths = pathsOf(source.input)
+  const copied = new Set(commands.flatMap(({ text }) => (COPY.test(text) ? text.split(/[ /<]/) : [])))
+  const pathAt = (line: number): string | undefined => {
+    const path = paths[line - 1]
+    return path?.split('/').some((step) => /\w/.test(step) && copied.has(step)) ? undefined : path
+  }
   for (const one of written) {
     const { system, setting } = one
     const lines = entriesWithValue(one).map(({ line }) => line)
@@ -106,7 +113,7 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
       lines,
       startsNode: (text) => starts.some((start) => start.test(text)) && !NO_NODE.test(text),
       isSurelyNode: (text) => system.id !== 'redis' || CLUSTER_MODE.test(text),
-      paths,
+      pathAt,
     }
     // One container's script may start several nodes too.
     const script = containers.flat().find((entry) => lines.some((line) => covers(entry, line)))
@@ -141,7 +148,7 @@ function nodesAmong(containers: readonly Container[], { key, startsNode }: Searc
  */
 function readersOf(files: readonly string[][], inputs: readonly (string | undefined)[]): boolean[] {
   // A name counts as a whole word, or as whole steps of a path.
-  const texts = inputs.map((text) => (text === undefined ? text : `/${text.replace(/[ =]/g, '/')}/`))
+  const texts = inputs.map((text) => (text === undefined ? text : `/${text.replace(/[ =:]/g, '/')}/`))
   const used = files.map((names) =>
     names.map((name) => `/${name}/`).filter((name) => texts.some((text) => text?.includes(name))),
   )
@@ -163,7 +170,7 @@ function containerWithout(
     return holders.length === 0 || holders.some((entry) => !own.has(entry))
   })
   const reads = readersOf(
-    shared.map((line) => namesOfPath(resourceAt(line, entries) ?? search.paths[line - 1])),
+    shared.map((line) => namesOfPath(resourceAt(line, entries) ?? search.pathAt(line))),
     nodes.map((node) =>
       search.isSurelyNode(commandLineOf(node)) ? mountsOf(node, entries)?.join(' ') : undefined,
     ),
@@ -174,13 +181,12 @@ function containerWithout(
 }
 
 const ASSIGNMENT = /^(?:(?:export|local|readonly|ENV) )?(?!ExecStart)(\w+)\+?=/
-const COPY = /^(?:sudo )?(?:cp|ln|sed|envsubst) /
 /** A variable or a folder may supply any file. */
-const ANY_FILE = /\$|-config-dir\b/
+const ANY_FILE = /\$|-config-dir\b|(?:\/|\.d)(?: |$)/
 
 /** Like `containerWithout`. A command gets the setting as its own argument, or through a variable. */
 function commandWithout(
-  { key, lines, startsNode, isSurelyNode, paths }: Search,
+  { key, lines, startsNode, isSurelyNode, pathAt }: Search,
   commands: readonly Command[],
 ): number | undefined {
   const variables = new Set<string>()
@@ -201,10 +207,8 @@ function commandWithout(
   )
   // A variable that no command names is in the environment of all.
   if (shared.length === 0 && !nodes.some(hasSetting)) return undefined
-  const copies = commands.filter(({ text }) => COPY.test(text))
-  const isCopied = (name: string): boolean => copies.some(({ text }) => text.includes(name))
   const reads = readersOf(
-    shared.map((at) => namesOfPath(paths[at - 1])).map((names) => (names.some(isCopied) ? [] : names)),
+    shared.map((at) => namesOfPath(pathAt(at))),
     nodes.map(({ text }) => (isSurelyNode(text) && !ANY_FILE.test(text) ? text : undefined)),
   )
   return nodes.find((node, index) => !hasSetting(node) && !reads[index])?.line
@@ -247,12 +251,17 @@ const COMPONENT =
 
 /** Grafana's Helm charts give flags to each component separately, except under `global`. */
 function componentWithout({ lines }: Search, entries: readonly Entry[]): number | undefined {
-  const served = lines.map(
-    (line) => EXTRA_ARGS.exec(entries.find((entry) => covers(entry, line))?.path ?? '')?.[1],
-  )
-  if (served.some((name) => name === undefined || name === 'global' || name === 'defaults')) return undefined
+  // A flag in an anchor has several holders.
+  const served = lines.flatMap((line) => {
+    const holders = entries.filter((entry) => covers(entry, line))
+    const names = holders.flatMap(({ path }) => EXTRA_ARGS.exec(path)?.[1] ?? [])
+    return names.length > 0 ? names : 'global'
+  })
+  if (served.includes('global') || served.includes('defaults')) return undefined
+  const switchedOff = new Set(entries.filter(({ text }) => text === 'false').map(({ path }) => path))
   return entries.find(({ path, text }) => {
     const [, name] = COMPONENT.exec(path) ?? []
-    return name !== undefined && !served.includes(name) && Number(text) > 0
+    if (name === undefined || served.includes(name)) return false
+    return Number(text) > 0 && !switchedOff.has(path.replace(/replicas$/, 'enabled'))
   })?.line
 }

@@ -3,6 +3,7 @@ import type { LogLine } from '../../../sim/trace/incident.ts'
 import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 import { hasTime } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
+import { isPreamble } from './headings.ts'
 
 /** A pager such as journalctl's ends a long line with `>`. That is neither an arrow nor the end of `<redacted>`. */
 const PAGER_MARK = /(?<!<[^<>]{0,80}|[-=])>$/
@@ -66,40 +67,45 @@ export function createMailCheck(): FileCheck {
   }
 }
 
-/** By chance, the longest lines of a log are of fewer kinds than this. */
-const CUT_KINDS = 3
 /** These bound the work. */
-const [MAX_CUT_WIDTH, MAX_KINDS] = [1000, 100]
-/** Serf logs an address after the name. */
-const WITHOUT_ADDRESS = /serf: EventMember\w*:?(?: \S*)?$/
+const [MAX_CUT_WIDTH, MAX_COMPARED] = [1000, 200]
+/** Serf logs an address after the name of a member that joins, fails or leaves. */
+const WITHOUT_ADDRESS = /serf: EventMember(?:\w*|(?:Join|Failed|Leave):(?: \S*)?)$/
 
-const isUnfinished = (text: string): boolean =>
-  WITHOUT_ADDRESS.test(text) ||
-  hasOpenQuote(text) ||
-  text.lastIndexOf('(') > text.lastIndexOf(')') ||
-  (mayHaveMessage(text) && parseEntry(text).length === 0)
+function isUnfinished(text: string): boolean {
+  if (WITHOUT_ADDRESS.test(text) || hasOpenQuote(text) || text.lastIndexOf('(') > text.lastIndexOf(')'))
+    return true
+  // Whole lines that are no event have arrows and Serf's `EventMember` too.
+  return mayHaveMessage(text.replace(/->|EventMember/g, '')) && parseEntry(text).length === 0
+}
 
-/** Recognises a log that was cut at a column: lines of different kinds end there, and none goes beyond it. */
+/** Padding makes lines equally long too. */
+const isPadded = (text: string): boolean => text.endsWith('  ') || text.includes('   ', text.length / 2)
+
+/** Recognises a log that was cut at a column: its longest lines are of different kinds, and some are unfinished. */
 export function createCutCheck(): FileCheck {
   let [count, width] = [0, 0]
-  let longest = new Map<string, { readonly text: string; readonly number: number }>()
+  let longest: { readonly text: string; readonly number: number }[] = []
   return {
     push(text) {
       count++
-      if (text.length > width) [width, longest] = [text.length, new Map()]
-      // Padding makes lines equally long too.
-      if (text.length < width || width > MAX_CUT_WIDTH || text.endsWith('  ') || longest.size >= MAX_KINDS)
-        return
-      // Lines of one kind differ only in their names and numbers.
-      const kind = text.replace(/(EventMember\w*)|[\w.-]+/g, '$1w')
-      if (!longest.has(kind)) longest.set(kind, { text, number: count })
+      // A terminal wraps the command that it shows above the log.
+      if (text.length > width && !isPreamble(text)) [width, longest] = [text.length, []]
+      if (text.length === width && width <= MAX_CUT_WIDTH && longest.length < MAX_COMPARED)
+        longest.push({ text, number: count })
     },
     damagedLine() {
-      const kinds = [...longest.values()]
-      const isCut = (text: string): boolean =>
-        (mayHaveMessage(text) || /serf:|memberlist:/.test(text)) &&
-        kinds.length >= (isUnfinished(text) ? 2 : CUT_KINDS)
-      return kinds.find(({ text }) => isCut(text))?.number
+      const lines = longest.filter(({ text }) => !isPadded(text))
+      // Lines of one kind differ only in their names, numbers and spaces.
+      const kindsIn = (some: typeof lines): number =>
+        new Set(some.map(({ text }) => text.replace(/(EventMember\w*)|[\w.-]+/g, '$1_').replace(/ +/g, ' ')))
+          .size
+      const unfinished = kindsIn(lines.filter(({ text }) => isUnfinished(text)))
+      // Lines of different kinds can also be equally long by chance.
+      const isCut = unfinished > 1 || (unfinished === 1 && kindsIn(lines) > 2)
+      return isCut
+        ? lines.find(({ text }) => mayHaveMessage(text) || /serf:|memberlist:/.test(text))?.number
+        : undefined
     },
   }
 }

@@ -144,6 +144,9 @@ describe('Compose', () => {
     ['./a.hcl:/consul/config/b.hcl:ro', '6'],
     ['{ type: bind, source: ./a.hcl, target: /a.hcl }', '6'],
     ['.:/consul/config', '6'],
+    ['~/consul.d:/consul/cfg', '6'],
+    ['${CONF}:/consul/config/b.hcl', '6'],
+    ['{ type: bind, source: ./config, target: /consul/config }', '6'],
     ['./b.hcl:/consul/config/a.hcl', 'some-nodes: hostname: b'],
     ['./data:/consul/data', 'some-nodes: hostname: b'],
   ])('with a pasted file that one service mounts, another with %s gives %s', (volume, expected) => {
@@ -271,6 +274,8 @@ describe('commands', () => {
       withFile('/srv/a/a.conf'),
       withFile('$CONF'),
       `cp a/a.conf b/\n${withFile('b/a.conf')}`,
+      `cp -r a b\n${withFile('b/a.conf')}`,
+      `docker run -v ./a/a.conf:/b.conf redis ${withFile('/b.conf')}`,
       `${NODE} ${TIMEOUT}`,
       'redis-server cache.conf',
     ])
@@ -278,6 +283,16 @@ describe('commands', () => {
     for (const other of [withFile('a/extra.conf'), withFile('b/a.conf'), NODE])
       expect(withSecond(other)).toBe(`some-nodes: ${other}`)
     expect(withSecond(NODE, '/etc/a.conf')).toBe(`some-nodes: ${NODE}`)
+  })
+
+  test.each([
+    ['$ cat a.hcl b.hcl', ''],
+    ['$ cat a.hcl', 'me@db:~$ more b.hcl'],
+    ['# a.hcl', '# b.hcl (the same)'],
+  ])('the lines below %j and %j are not all in the first file', (first, second) => {
+    const setting = 'gossip_lan { suspicion_mult = 6 }'
+    const starts = ['a', 'b'].map((name) => `consul agent -config-file=${name}.hcl`)
+    expect(outcome([first, setting, second, setting, '$ cat start.sh', ...starts].join('\n'))).toBe('6')
   })
 
   test('an agent that reads a folder may read the file', () => {
@@ -372,6 +387,7 @@ describe('the files of several nodes', () => {
     ['$ cat redis.conf', '9000'],
     ["root@db:~# grep -Ev '^\\s*(#|$)' redis.conf", '9000'],
     ['$ cat redis.conf | sort -r', '9000'],
+    ['$ grep ^[^#] ${REDIS_HOME}/redis.conf', '9000'],
     ['$ cat /etc/*release\nID=debian\n$ cat redis.conf', '9000'],
   ])('two values below %j give %s', (command, expected) => {
     expect(outcome(`${command}\ncluster-node-timeout 5000\n${timeout}`)).toBe(expected)
@@ -401,6 +417,9 @@ describe('the files of several nodes', () => {
     const flag = '  extraArgs:\n    - -memberlist.gossip-nodes=5\n'
     const values = (owner, replicas) => `${owner}:\n${flag}querier:\n  replicas: ${replicas}\n`
     expect(outcome(values('ingester', 2))).toBe('some-nodes: replicas: 2')
+    const anchored = values('ingester', 2).replace('Args:', 'Args: &flags')
+    expect(outcome(`${anchored}  extraArgs: *flags`)).toBe('5')
+    expect(outcome(`${values('ingester', 2)}  enabled: false`)).toBe('5')
     for (const text of [values('ingester', 0), values('ingester', 2) + flag, values('global', 2)])
       expect(outcome(text)).toBe('5')
   })
