@@ -97,12 +97,11 @@ export function createCutCheck(): FileCheck {
     damagedLine() {
       const lines = longest.filter(({ text }) => !isPadded(text))
       // Lines of one kind differ only in their names, numbers and spaces.
-      const kindsIn = (some: typeof lines): number =>
-        new Set(some.map(({ text }) => text.replace(/(EventMember\w*)|[\w.-]+/g, '$1_').replace(/ +/g, ' ')))
-          .size
-      const unfinished = kindsIn(lines.filter(({ text }) => isUnfinished(text)))
-      // Lines of different kinds can also be equally long by chance.
-      const isCut = unfinished > 1 || (unfinished === 1 && kindsIn(lines) > 2)
+      const kinds = new Set(
+        lines.map(({ text }) => text.replace(/(EventMember\w*)|[\w.-]+/g, '$1_').replace(/ +/g, ' ')),
+      )
+      // Whole lines of different kinds can be equally long by chance.
+      const isCut = kinds.size > 1 && lines.some(({ text }) => isUnfinished(text))
       return isCut
         ? lines.find(({ text }) => mayHaveMessage(text) || /serf:|memberlist:/.test(text))?.number
         : undefined
