@@ -216,7 +216,7 @@ export function describeRefusal(refusal: LogRefusal, { logFindings }: Messages):
       return errors[refusal.code](refusal.file, refusal.maximum)
     case 'garbled-name':
     case 'cut-line':
-    case 'wrapped-name':
+    case 'wrapped-line':
     case 'mail-source':
       return errors[refusal.code](refusal.file, refusal.line)
     case 'nested-records':

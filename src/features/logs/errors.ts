@@ -18,7 +18,7 @@ export type LogRefusal =
   | { readonly code: 'line-too-long'; readonly file: string; readonly maximum: number }
   | { readonly code: 'not-text' | 'archive' | 'damaged-gzip'; readonly file: string }
   | {
-      readonly code: 'garbled-name' | 'cut-line' | 'wrapped-name' | 'mail-source'
+      readonly code: 'garbled-name' | 'cut-line' | 'wrapped-line' | 'mail-source'
       readonly file: string
       readonly line: number
     }

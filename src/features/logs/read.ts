@@ -231,7 +231,7 @@ export async function readLogs(
     throw error
   }
   const wrapped = wrappedAmong(openNames, members)?.line
-  if (wrapped) return { ok: false, error: { code: 'wrapped-name', file: wrapped.file, line: wrapped.number } }
+  if (wrapped) return { ok: false, error: { code: 'wrapped-line', file: wrapped.file, line: wrapped.number } }
   const hasRoom = new Set([...members, ...reconnected]).size <= limits.members
   const isKept = ({ detail }: LogRecord): boolean => hasRoom || detail !== 'already-dead'
   const sampled = groupBy(sampler.end(), ({ line }) => line.file)

@@ -38,7 +38,7 @@ async function expectSameAtEveryWidth(text, step = 1) {
     for (let width = 40; width <= 200; width += step, copies++) {
       const events = await eventsIn(wrap(text, wrapper, width))
       // A single break in a name cannot be told from a remark, nor Cassandra's `>` from a pager's.
-      if (events.code === 'wrapped-name') undecided++
+      if (events.code === 'wrapped-line') undecided++
       else if (events.code !== 'cut-line') expect(events, `${wrapper}, ${width} columns`).toEqual(clean)
     }
   expect(undecided / copies).toBeLessThan(0.05)
@@ -57,6 +57,11 @@ describe('the source of a mail', () => {
   test.each(['quoted-printable', 'base64'])('is known by a header that says %s', async (encoding) => {
     const source = `${failure}\r\n\r\nContent-Transfer-Encoding: ${encoding}\r\n\r\nMjAyNg`
     expect(await eventsIn(source)).toMatchObject({ code: 'mail-source', line: 3 })
+  })
+
+  test('is named as the cause in a long log too', async () => {
+    const source = encode(sample('valkey-logfmt').repeat(100))
+    expect(await eventsIn(source)).toMatchObject({ code: 'mail-source' })
   })
 
   test('may be broken at 78 columns', async () => {
@@ -79,7 +84,7 @@ describe('a log that was wrapped twice', () => {
     ['a name would get a space', sample('valkey-logfmt'), 120],
   ])('is refused if %s', async (_, log, width) => {
     expect(await eventsIn(wrap(wrap(log, 'terminal', width), 'mail', 72))).toMatchObject({
-      code: 'wrapped-name',
+      code: 'wrapped-line',
     })
   })
 
@@ -88,7 +93,9 @@ describe('a log that was wrapped twice', () => {
     async (remark) => {
       const suspect = '2026/03/04 09:10:00 [INFO] memberlist: Suspect web-9 has failed, no acks received'
       const paste = `${suspect}\n${remark}\n`.repeat(3)
-      expect(await eventsIn(wrap(paste, 'mail', 72))).toEqual(await eventsIn(paste))
+      const events = await eventsIn(wrap(paste, 'mail', 72))
+      expect(events).toHaveLength(3)
+      expect(events).toEqual(await eventsIn(paste))
     },
   )
 })
@@ -113,7 +120,7 @@ describe('a log that was cut at a column', () => {
     ['Compose’s padded prefixes', services.map((name) => `${name.padEnd(7)}| ${serf('Failed: web-3')}`), 3],
     [
       'events of equal length',
-      ['Failed: web-9 10.0.0.9', 'Join: web-10 10.0.0.10', 'Update: web-888888888'].map(serf),
+      ['Failed: web-9 10.0.0.9', 'Join: web-10 10.0.0.10', 'Update: web-8888888888'].map(serf),
       2,
     ],
     [
@@ -173,7 +180,7 @@ describe('at any width', () => {
       const clean = await eventsIn(text)
       for (let width = 40; width <= 200; width++) {
         const events = await eventsIn(wrap(text, 'terminal', width))
-        if (events.code !== 'wrapped-name') expect(events, `${width} columns`).toEqual(clean)
+        if (events.code !== 'wrapped-line') expect(events, `${width} columns`).toEqual(clean)
       }
     }
   })
@@ -181,7 +188,7 @@ describe('at any width', () => {
 
 test('the refusal of wrapped JSON names the first broken line', async () => {
   const text = wrap(input('readers/grafana-one-docker-host.json'), 'terminal', 60)
-  expect(await eventsIn(text)).toEqual({ code: 'wrapped-name', file: 'a.log', line: 3 })
+  expect(await eventsIn(text)).toEqual({ code: 'wrapped-line', file: 'a.log', line: 3 })
 })
 
 test.each([
@@ -264,7 +271,7 @@ test.each(['etc.', 'hvs.CAESIJx7Kq'])(
   '%j below a name is refused, since it may be the rest of that name',
   async (below) => {
     const lines = [at(1, 'agent: Synced'), at(9, 'serf: EventMemberReap: web-3'), below]
-    expect(await eventsIn(lines.join('\n'))).toEqual({ code: 'wrapped-name', file: 'a.log', line: 2 })
+    expect(await eventsIn(lines.join('\n'))).toEqual({ code: 'wrapped-line', file: 'a.log', line: 2 })
     expect(await eventsIn(lines.toSpliced(2, 0, '').join('\n'))).toMatchObject([{ subject: 'web-3' }])
   },
 )

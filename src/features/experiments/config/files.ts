@@ -13,18 +13,21 @@ import { isAkkaOrPekko } from './syntaxes.ts'
 const BOUNDARY =
   /^\s*(```|\$ |==> |---|port \d|cluster_name:|"?data_dir\b|#+ (node|host|server)[ -]?\d+\W*$|#+ \S{1,200}\.(conf|ya?ml)\W*$|(else|elif|fi)\b)|[|>][-+]?\s*$|<<|\{%|%\{|<%(?!=)|\{\{-? *(if|else|end)\b/
 
+const COMMAND = new RegExp(`${PROMPT}(.*)`)
+
 /** Divides a text into parts that may belong to different files, and returns each line's part. */
 export function partsOf(input: string, systems: readonly System[], entries: readonly Entry[]): number[] {
   const signs = systems.map((system) => parsedSignsOf(system, entries))
   const repeated = new Set(signs.filter(({ length }) => length > 1).flat())
   let part = 0
-  return linesOf(input).map((line, index) => (BOUNDARY.test(line) || repeated.has(index + 1) ? ++part : part))
+  return linesOf(input).map((line, index) =>
+    BOUNDARY.test(line) || COMMAND.test(line) || repeated.has(index + 1) ? ++part : part,
+  )
 }
 
-const COMMAND = new RegExp(`${PROMPT}(.*)`)
 const FILE_NAME = String.raw`\S{1,200}\.(?:conf|ya?ml|hcl|json)\b`
-/** A quoted pattern, a variable and the rest of a pipeline name no second file. */
-const NO_FILES = /'[^']*'|"[^"]*"|\$\{\w+\}|\|.*/g
+/** A quoted pattern, a variable, a redirection and the rest of a pipeline name no second file. */
+const NO_FILES = /'[^']*'|"[^"]*"|\$\{\w+\}|(?:\d?>|\|).*/g
 /** A wildcard in the last argument, a recursive search, or a second file. */
 const SEVERAL_FILES = new RegExp(
   String.raw`^(?:cat|grep)\b.*(?:[*?[{]\S*\s*$|\s-\w{0,9}[rR]| ${FILE_NAME} ${FILE_NAME})`,

@@ -50,7 +50,8 @@ const SERVICE_SOURCE = /\.(?:configs|volumes)(?:\.source)?$/
 
 const sourceOf = (mount: string): string => mount.replace(/:.*/, '')
 /** A source without an extension is a folder. One for data or logs holds no configuration. */
-const isFolder = (mount: string): boolean => !/\w\.\w{3,4}$/.test(sourceOf(mount)) && !/data|log/.test(mount)
+const isFolder = (mount: string): boolean =>
+  !/\w\.\w{3,4}$/.test(sourceOf(mount)) && !/(?:data|logs?)\/?(?::|$)/.test(mount)
 
 /** Returns the sources of the files that a container mounts, or undefined if it may have any file. */
 export function mountsOf(container: Container, entries: readonly Entry[]): string[] | undefined {

@@ -122,7 +122,7 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
       commandWithout(search, script ? commands.filter(({ line }) => covers(script, line)) : commands) ??
       fileWithout(search, one, code, source) ??
       roleWithout(one, source.entries) ??
-      componentWithout(search, source.entries)
+      (system.id === 'loki' ? componentWithout(search, source.entries) : undefined)
     if (line) return [{ code: 'some-nodes', line, otherLine: lines[0] ?? line, system, setting }]
   }
   return []
@@ -251,7 +251,7 @@ const COMPONENT =
 
 /** Grafana's Helm charts give flags to each component separately, except under `global`. */
 function componentWithout({ lines }: Search, entries: readonly Entry[]): number | undefined {
-  // A flag in an anchor has several holders.
+  // A flag in an anchor has several holders. A setting outside `extraArgs` reaches all components, as a global flag does.
   const served = lines.flatMap((line) => {
     const holders = entries.filter((entry) => covers(entry, line))
     const names = holders.flatMap(({ path }) => EXTRA_ARGS.exec(path)?.[1] ?? [])

@@ -139,7 +139,7 @@ export function readConfig(input: string, chosenId?: string): Config {
     const toEdit = new Map<string, Entry>()
     const found = written.flatMap((one) => {
       if (one.system !== system) return []
-      // A program may combine its strings in any order.
+      // A program may combine its strings in any order, and joined lines may be from different files.
       const isOrdered =
         !isSpreadOverStrings(one.setting.key, pasted) && !one.entries.some(({ line }) => joined[line - 1])
       const inForce = withoutOverridden(one, isOrdered ? parts : [])

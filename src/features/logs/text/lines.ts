@@ -82,8 +82,13 @@ export async function readLines(
     cut.push(text)
     onLine(text, isBlankPadding)
   }
-  const refuseWrap = (line: number): never => {
-    throw new LogError({ code: 'wrapped-name', file: file.name, line })
+  const refuse = (code: 'mail-source' | 'cut-line' | 'wrapped-line', line?: number): void => {
+    if (line) throw new LogError({ code, file: file.name, line })
+  }
+  const refuseWrap = (line: number): void => {
+    // A mail's encoding breaks lines too, and has another way out.
+    refuse('mail-source', mail.damagedLine())
+    refuse('wrapped-line', line)
   }
   const joiner = createLineJoiner(passOn, refuseWrap)
   const emit = (text: string): void => {
@@ -129,9 +134,6 @@ export async function readLines(
   }
   rest += splitRecords?.() ?? ''
   if (rest !== '') emit(rest)
-  const refuse = (code: 'mail-source' | 'cut-line', line?: number): void => {
-    if (line) throw new LogError({ code, file: file.name, line })
-  }
   refuse('mail-source', mail.damagedLine())
   joiner.end()
   refuse('cut-line', cut.damagedLine())

@@ -76,7 +76,7 @@ function linesOf({ evidence }: Outage, kind: LoggedEvent['kind'], { incident }: 
   return evidence.map((index) => incident.events[index] as LoggedEvent).filter((event) => event.kind === kind)
 }
 
-/** A join shows nothing here, since a host that starts logs one for every member, which may fall into any outage. */
+/** Leaves out the joins. A host that starts logs one for every member, and that may fall into any outage. */
 function failuresIn({ evidence }: Outage, { incident }: Reading): LoggedEvent[] {
   return evidence.map((index) => incident.events[index] as LoggedEvent).filter((event) => !isRecovery(event))
 }

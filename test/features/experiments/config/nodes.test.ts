@@ -145,6 +145,7 @@ describe('Compose', () => {
     ['{ type: bind, source: ./a.hcl, target: /a.hcl }', '6'],
     ['.:/consul/config', '6'],
     ['~/consul.d:/consul/cfg', '6'],
+    ['/data/consul/config:/consul/config', '6'],
     ['${CONF}:/consul/config/b.hcl', '6'],
     ['{ type: bind, source: ./config, target: /consul/config }', '6'],
     ['./b.hcl:/consul/config/a.hcl', 'some-nodes: hostname: b'],
@@ -384,6 +385,7 @@ describe('the files of several nodes', () => {
     ['$ grep "^cluster.*timeout" redis.conf', '9000'],
     ['$ grep -Rh timeout 700?', 'conflict: cluster-node-timeout 5000'],
     ['$ cat 700{0,1}/redis.conf', 'conflict: cluster-node-timeout 5000'],
+    ['$ grep -h timeout */redis.conf 2>/dev/null', 'conflict: cluster-node-timeout 5000'],
     ['$ cat redis.conf', '9000'],
     ["root@db:~# grep -Ev '^\\s*(#|$)' redis.conf", '9000'],
     ['$ cat redis.conf | sort -r', '9000'],
@@ -423,6 +425,19 @@ describe('the files of several nodes', () => {
     for (const text of [values('ingester', 0), values('ingester', 2) + flag, values('global', 2)])
       expect(outcome(text)).toBe('5')
   })
+
+  test('an application’s backend is no node of another system', () => {
+    const values = 'alertmanager:\n  extraArgs:\n    - --cluster.probe-interval=2s\nbackend:\n  replicas: 2'
+    expect(outcome(values)).toBe('2000')
+  })
+
+  test.each(['$', 'me@db:~$', '[root@db redis]#'])(
+    'a command after the prompt %s begins another file',
+    (prompt) => {
+      const shown = (ms) => `${prompt} cat ${ms}.conf\ncluster-node-timeout ${ms}\n`
+      expect(outcome(shown(5000) + shown(9000))).toBe('conflict: cluster-node-timeout 5000')
+    },
+  )
 
   test('Consul’s files may be those of one node or of several', () => {
     const server = '==> a.hcl <==\ndata_dir = "/a"\ngossip_lan { suspicion_mult = 6 }\n==> b.hcl <==\n'

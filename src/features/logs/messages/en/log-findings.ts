@@ -305,7 +305,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `A member’s name in line ${line} of ${file} is not in UTF-8. Open the file in an editor, and save it as UTF-8.`,
         'cut-line': (file: string, line: number) =>
           `Line ${line} of ${file} seems to be about membership, but a pager or a narrow window has cut it off. Save the log again with whole lines, as journalctl --no-pager does.`,
-        'wrapped-name': (file: string, line: number) =>
+        'wrapped-line': (file: string, line: number) =>
           `A line break seems to cut a log entry in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
         'mail-source': (file: string, line: number) =>
           `Line ${line} of ${file} is from the encoded source of a mail. Copy the mail as it is displayed, and save each attachment as a file.`,
@@ -317,7 +317,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         'damaged-gzip': (file: string) =>
           `${file} is a damaged or incomplete gzip file. Unpack it with gunzip to keep what can be saved.`,
         'no-times': (lines: number) =>
-          `${number(lines)} ${plural(lines, 'line is', 'lines are')} about membership, but without a time. Include the timestamps.`,
+          `${number(lines)} ${plural(lines, 'line is', 'lines are')} about membership, but without a time. Include the timestamps, and remove any blank line between a timestamp and its message.`,
         'no-events': (system: string, level: string) =>
           `These look like ${system} logs, but no line about membership was recognised. If they were written with ${level}, membership may simply not have changed.`,
         unknownSystem:

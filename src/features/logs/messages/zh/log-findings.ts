@@ -214,7 +214,7 @@ export const zhLogFindings = (format: Format): Messages => {
           `${file} 第 ${line} 行的成员名不是 UTF-8 编码。请用编辑器打开文件，另存为 UTF-8。`,
         'cut-line': (file, line) =>
           `${file} 第 ${line} 行似乎与成员有关，但被分页器或过窄的窗口截断了。请重新保存完整的日志，例如使用 journalctl --no-pager。`,
-        'wrapped-name': (file, line) =>
+        'wrapped-line': (file, line) =>
           `${file} 第 ${line} 行起的记录似乎被换行断成了两段。请把日志直接保存为文件，不要从终端复制；或者把断开的行接起来。如果下一行是备注，请在它前面加一个空行。`,
         'mail-source': (file, line) =>
           `${file} 第 ${line} 行来自经过编码的邮件源码。请复制邮件显示出来的正文，并把每个附件另存为文件。`,
@@ -223,7 +223,8 @@ export const zhLogFindings = (format: Format): Messages => {
         'not-text': (file) => `${file} 不是文本。二进制的 journal 请先用 journalctl 导出。`,
         archive: (file) => `${file} 是压缩包，请用解压后的文件替换它。只能读取纯文本或 gzip 格式的日志。`,
         'damaged-gzip': (file) => `${file} 是损坏或不完整的 gzip 文件。可以先用 gunzip 解出完好的部分。`,
-        'no-times': (lines) => `有 ${number(lines)} 行与成员状态有关，但都没有时间。请连同时间戳一起提供。`,
+        'no-times': (lines) =>
+          `有 ${number(lines)} 行与成员状态有关，但都没有时间。请连同时间戳一起提供，并删除时间戳与消息之间的空行。`,
         'no-events': (system, level) =>
           `这些像是 ${system} 的日志，但未识别出与成员状态有关的行。如果当时已设置 ${level}，可能只是成员状态没有变化。`,
         unknownSystem:
