@@ -75,8 +75,8 @@ const WITHOUT_ADDRESS = /serf: EventMember(?:\w*|(?:Join|Failed|Leave):(?: \S*)?
 function isUnfinished(text: string): boolean {
   if (WITHOUT_ADDRESS.test(text) || hasOpenQuote(text) || text.lastIndexOf('(') > text.lastIndexOf(')'))
     return true
-  // Whole lines that are no event have arrows and Serf's `EventMember` too.
-  return mayHaveMessage(text.replace(/->|EventMember/g, '')) && parseEntry(text).length === 0
+  // An arrow may be part of a message, but many other whole lines have one too.
+  return mayHaveMessage(text.replaceAll('->', '')) && parseEntry(text).length === 0
 }
 
 /** Padding makes lines equally long too. */
