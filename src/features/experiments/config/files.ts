@@ -61,7 +61,10 @@ export function signsOf(system: System, code: string, entries: readonly Entry[])
   return linesOf(code).flatMap((line, index) => (sign.test(line.replace(PREFIX, '')) ? index + 1 : []))
 }
 
-/** These count only at the top level of a file. Nested, they belong to a Helm chart or to one of several clusters. */
+/**
+ * Like `signsOf`, for keys that count only at the top level of a file. Nested, they belong to a Helm chart or to one of
+ * several clusters.
+ */
 function parsedSignsOf(system: System, entries: readonly Entry[]): number[] {
   if (isAkkaOrPekko(system))
     return entries
@@ -73,7 +76,7 @@ function parsedSignsOf(system: System, entries: readonly Entry[]): number[] {
   for (const entry of entries) {
     if (entry.path === 'memberlist') block = entry
     if (!block || entry.path !== 'memberlist.join_members') continue
-    if (((grafanaOwnerOf(entry) ?? system.id) === 'tempo') === (system.id === 'tempo')) starts.add(block.line)
+    if ((grafanaOwnerOf(entry) ?? system.id) === system.id) starts.add(block.line)
   }
   return [...starts]
 }

@@ -59,9 +59,9 @@ export function mountsOf(container: Container, entries: readonly Entry[]): strin
   const mounts = root.path.startsWith('services.')
     ? container.filter(({ path, text }) => text !== '' && SERVICE_SOURCE.test(path))
     : entries.filter(({ path, document }) => document === root.document && POD_SOURCE.test(`.${path}`))
-  const isOpen = ({ path, text }: Entry): boolean =>
+  const mayHoldAnyFile = ({ path, text }: Entry): boolean =>
     text.includes(PLACEHOLDER) || (/\.volumes(?:\.source)?$/.test(path) && isFolder(text))
-  if (textOf(container, 'extends', 'volumes_from') || mounts.some(isOpen)) return undefined
+  if (textOf(container, 'extends', 'volumes_from') || mounts.some(mayHoldAnyFile)) return undefined
   return mounts.map(({ text }) => sourceOf(text))
 }
 

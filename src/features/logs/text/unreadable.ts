@@ -15,6 +15,9 @@ const JSON_LINE = /^\s*[{["]|":|","/
 
 export const hasOpenQuote = (text: string): boolean => text.replace(/\\./g, '').split('"').length % 2 === 0
 
+export const hasOpenQuoteOrParenthesis = (text: string): boolean =>
+  hasOpenQuote(text) || text.lastIndexOf('(') > text.lastIndexOf(')')
+
 /** Whether a pager has cut off a line that may be about membership. */
 export function isCutOff(line: string): boolean {
   return line.endsWith('>') && PAGER_MARK.test(line) && (mayHaveMessage(line) || CUT_AFTER_LOGGER.test(line))
@@ -73,8 +76,7 @@ const [MAX_CUT_WIDTH, MAX_COMPARED] = [1000, 200]
 const WITHOUT_ADDRESS = /serf: EventMember(?:\w*|(?:Join|Failed|Leave):(?: \S*)?)$/
 
 function isUnfinished(text: string): boolean {
-  if (WITHOUT_ADDRESS.test(text) || hasOpenQuote(text) || text.lastIndexOf('(') > text.lastIndexOf(')'))
-    return true
+  if (WITHOUT_ADDRESS.test(text) || hasOpenQuoteOrParenthesis(text)) return true
   // An arrow may be part of a message, but many other whole lines have one too.
   return mayHaveMessage(text.replaceAll('->', '')) && parseEntry(text).length === 0
 }

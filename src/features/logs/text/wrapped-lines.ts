@@ -7,7 +7,7 @@ import { hasTime, isLogLine } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
 import { isProgramOutput, isWordedHeading, mayBeRestOfLine } from './headings.ts'
 import { areAllWhole, isFromLog, MAX_WIDTH, type Run, runsIn, unquoted, widthOf } from './possible-wraps.ts'
-import { hasOpenQuote } from './unreadable.ts'
+import { hasOpenQuoteOrParenthesis } from './unreadable.ts'
 
 type OnLine = (text: string, isPadding: boolean) => void
 
@@ -51,7 +51,7 @@ function factsIn(text: string): string[] {
     .filter((fact) => !MISJOINED.test(fact))
   // The writer may be in the last cell of a row.
   if (isRow) facts.push(...(text.match(/","/g) ?? []))
-  const isOpen = hasOpenQuote(text) || text.lastIndexOf('(') > text.lastIndexOf(')') || text.endsWith('",')
+  const isOpen = hasOpenQuoteOrParenthesis(text) || text.endsWith('",')
   if (!isOpen) facts.push('closed')
   return facts
 }
