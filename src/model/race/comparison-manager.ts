@@ -32,6 +32,8 @@ export interface ComparisonManager {
   readonly store: Watched<ComparisonState>
   /** Whether the comparison run is being recomputed for other actions. Until then, it has the old trace. */
   readonly isUpdating: boolean
+  /** How often `showChooser` has been called. */
+  readonly chooserRequests: number
   /**
    * Starts managing the comparison run and returns a release function. The comparison run closes with the
    * last release.
@@ -56,6 +58,7 @@ function createManager(run: Run): ComparisonManager {
   let lastInputs: readonly unknown[] = []
   let isUpdating = false
   let untilBoth = false
+  let chooserRequests = 0
   let refCount = 0
   let removePainter = (): unknown => undefined
 
@@ -131,6 +134,9 @@ function createManager(run: Run): ComparisonManager {
     get isUpdating() {
       return isUpdating
     },
+    get chooserRequests() {
+      return chooserRequests
+    },
     retain() {
       if (refCount++ === 0) {
         removePainter = addPainter(poll)
@@ -147,6 +153,7 @@ function createManager(run: Run): ComparisonManager {
       }
     },
     showChooser() {
+      chooserRequests++
       run.player.pause()
       store.set({ isChoosing: true })
     },

@@ -47,6 +47,11 @@ export async function startRace(
   shownGoal?: Subject['goal'],
 ): Promise<void> {
   const manager = comparisonManagerOf(run)
+  const { chooserRequests } = manager
+  // The comparison can be on screen before it is confirmed, so the user may have asked for another question by then.
+  const showComparison = (): void => {
+    if (manager.chooserRequests === chooserRequests) manager.showComparison()
+  }
   const now = currentComparison(run)
   const { changes, without, also } = difference
   const comparison = comparisonOf({ changes, without, also }, now)
@@ -54,7 +59,7 @@ export async function startRace(
   const other = comparisonScenario(scenario, difference, run.registry)
   const start = other.ok && startOf(run, [scenario, other.value], { difference, rerun }, shownGoal)
   if (!start || !mayStart(run.viewState.get(), start.fault !== null))
-    return run.compare(comparison).then(manager.showComparison)
+    return run.compare(comparison).then(showComparison)
 
   const { tick, fault, crashed, toFollow } = start
   const isReplay =
@@ -69,7 +74,7 @@ export async function startRace(
       viewState.dispatch({ type: 'act', target: { kind: 'member', member: crashed } })
     if (toFollow !== undefined)
       viewState.dispatch({ type: 'follow', update: nextUpdateOf(run, run.frameAtCursor(), toFollow) })
-    manager.showComparison()
+    showComparison()
     return { ok: true }
   }
   if (isReplay) void run.player.seek(tick)

@@ -569,6 +569,24 @@ test.each(['break', 'playback'])('a page that hides %s gets no fault from a ques
   expect(panelOf(run).buttons).not.toContain('Race to detect a crash')
 })
 
+test('the chooser stays open if it is asked for while the race is still being set up', async () => {
+  const proposal = proposalFor({ name: 'tFailMs', value: 1000 }, OPENING, registry)
+  const run = openLocalRun(OPENING)
+  const { manager, poll } = showComparison(run)
+  const { setUpRace } = run
+  run.setUpRace = async (setup) => {
+    const result = await setUpRace(setup)
+    poll()
+    expect(manager.store.get().otherRun).not.toBeNull()
+    manager.showChooser()
+    return result
+  }
+  await startRace(run, proposal)
+  expect([manager.store.get().isChoosing, run.player.store.get().playing]).toEqual([true, false])
+  await startRace(run, proposal)
+  expect([manager.store.get().isChoosing, run.player.store.get().playing]).toEqual([false, true])
+})
+
 test('an invalid comparison leaves the single run’s panel', async () => {
   const { run } = await ask(OPENING, { name: 'latencyMinTicks', value: 9 })
   expect(run.viewState.get().twin).not.toBeNull()
