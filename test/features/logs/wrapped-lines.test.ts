@@ -164,10 +164,10 @@ const HARD_CASES = [
 describe('at any width', () => {
   test.each(sampleNames)('%s gives the same events', (name) => expectSameAtEveryWidth(sample(name), 7))
 
-  slowTest('every sample gives the same events', async () => {
-    for (const text of [...sampleNames.map(sample), ...HARD_CASES.map(input)])
-      await expectSameAtEveryWidth(text)
-  })
+  slowTest.each([
+    ...sampleNames.map((name) => [name, sample(name)]),
+    ...HARD_CASES.map((path) => [path, input(path)]),
+  ])('%s gives the same events at every width', (_, text) => expectSameAtEveryWidth(text))
 
   test.each(HARD_CASES)('%s gives the same events', (path) => expectSameAtEveryWidth(input(path), 4))
 
