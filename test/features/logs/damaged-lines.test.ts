@@ -70,7 +70,7 @@ describe('a line that a pager has cut off', () => {
     'se>',
   ])('is refused if it ends in "%s"', async (message) => {
     const { stderr, code } = await run([...CONSUL, consul('08:00', message)])
-    expect(stderr).toMatch(/Line 7 .*a pager or a narrow window has cut it off.*--no-pager/)
+    expect(stderr).toMatch(/Line 7 .*cut off, as by a pager or a narrow window.*--no-pager/)
     expect(code).toBe(2)
   })
 

@@ -39,3 +39,9 @@ export async function findingsIn(texts, corrections?) {
     `${kind} ${names(members)} / ${names(others)}`.trim(),
   )
 }
+
+/** The events without their lines, from which members, outages and findings follow. Or else the refusal. */
+export async function eventsIn(text) {
+  const read = await readLogs([textFile('a.log', text)])
+  return read.ok ? read.value.events.map(({ line, section, ...event }) => event) : read.error
+}

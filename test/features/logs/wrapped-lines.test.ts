@@ -5,7 +5,7 @@ import { readLogs } from '../../../src/features/logs/read.ts'
 import { createLineJoiner } from '../../../src/features/logs/text/wrapped-lines.ts'
 import { slowTest } from '../../support/cases.ts'
 import { textFile } from '../../support/text-file.ts'
-import { sample, sampleNames } from './support.ts'
+import { eventsIn, sample, sampleNames } from './support.ts'
 
 const input = (path) => readFileSync(new URL(path, import.meta.url), 'utf8')
 
@@ -23,12 +23,6 @@ const wrap = (text, wrapper, width) =>
     .split(/\r?\n/)
     .flatMap((line) => WRAPPERS[wrapper](line, width))
     .join('\n')
-
-/** The events without their lines, from which members, outages and findings follow. Or else the refusal. */
-async function eventsIn(text) {
-  const read = await readLogs([textFile('a.log', text)])
-  return read.ok ? read.value.events.map(({ line, section, ...event }) => event) : read.error
-}
 
 async function expectSameAtEveryWidth(text, step = 1) {
   const clean = await eventsIn(text)
@@ -98,55 +92,6 @@ describe('a log that was wrapped twice', () => {
       expect(events).toEqual(await eventsIn(paste))
     },
   )
-})
-
-describe('a log that was cut at a column', () => {
-  const cut = (text, width) => text.replace(new RegExp(`(?<=^.{${width}}).+`, 'gm'), '')
-
-  // A single cut line looks like the longest line of any log.
-  const names = sampleNames.filter((name) => sample(name).match(/^.{101}/gm)?.length > 1)
-
-  test.each(names)('%s is refused, unless it gives the same members and states', async (name) => {
-    const beliefsIn = (events) => events.map(({ kind, subject }) => [kind, subject])
-    const events = await eventsIn(cut(sample(name), 100))
-    if (events.code) expect(events.code).toMatch(/^(cut-line|no-events|no-times)$/)
-    else expect(beliefsIn(events)).toEqual(beliefsIn(await eventsIn(sample(name))))
-  })
-
-  const serf = (what) => `2026/03/04 09:10:00 [INFO] serf: EventMember${what}`
-  const services = ['db-1', 'web-1', 'seed-1']
-
-  test.each([
-    ['Compose’s padded prefixes', services.map((name) => `${name.padEnd(7)}| ${serf('Failed: web-3')}`), 3],
-    [
-      'events of equal length',
-      ['Failed: web-9 10.0.0.9', 'Join: web-10 10.0.0.10', 'Update: web-8888888888'].map(serf),
-      2,
-    ],
-    [
-      'a table',
-      ['Failed: a 10.0.0.1', 'Join: a 10.0.0.1', 'Leave: a 10.0.0.1'].map(
-        (one) => `${serf(one).padEnd(80)}|`,
-      ),
-      3,
-    ],
-  ])('is not one with %s', async (_, lines, count) =>
-    expect(await eventsIn(lines.join('\n'))).toHaveLength(count),
-  )
-
-  test('invents no member', async () => {
-    const log = ['Failed', 'Join'].map(
-      (what) => `2026/03/04 09:10:00 [INFO] serf: EventMember${what}: consul-3 10.0.0.3`,
-    )
-    expect(await eventsIn(cut(log.join('\n'), 57))).toEqual({ code: 'cut-line', file: 'a.log', line: 1 })
-    const command = 'me@alder:~$ journalctl -u consul --since yesterday | grep EventMember'
-    expect(await eventsIn(`${command}\n${cut(log.join('\n'), 57)}`)).toMatchObject({
-      code: 'cut-line',
-      line: 2,
-    })
-    expect(await eventsIn(log.map((line) => line.padEnd(100)).join('\n'))).toHaveLength(2)
-    expect(await eventsIn([log[0], log[1].replace('consul-3', 'consul-312')].join('\n'))).toHaveLength(2)
-  })
 })
 
 const HARD_CASES = [

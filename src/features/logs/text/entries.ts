@@ -241,7 +241,7 @@ function join(lines: readonly Line[], glue: string): string {
   return lines.map(({ text }) => text).join(glue)
 }
 
-function depthOf(text: string): number {
+export function depthOf(text: string): number {
   let depth = 0
   for (const character of text) depth += bracketStep(character)
   return depth

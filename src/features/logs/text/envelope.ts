@@ -23,7 +23,7 @@ const SYSLOG_TIME = String.raw`${MONTH} {1,2}\d\d? [\d:.]{8,15}`
 /** The priority that BusyBox's syslog and ScyllaDB's test clusters write after the host. */
 const PRIORITY = String.raw`[a-z]{3,8}\d?\.${LEVEL}|! {0,8}${LEVEL} {1,8}\|`
 /** The start of a date, of a time, or of Redis's process id. */
-const STAMP = String.raw`(?:\d{4}[-/]\d\d[-/]|\d\d?[:/-]\d\d[:/-]|\d{1,9}(?::[MSCX]|\]) )`
+const STAMP = String.raw`(?:\d{4}[-/]\d\d[-/]|\d\d?[:/-]\d\d[:/-]|\d{1,9}(?::[MSCX]|:signal-handler|\]) )`
 /** A label must be followed by the start of a log line, so that an ordinary word is not taken for one. */
 const LINE_START = String.raw`(?=\s*(?:\[?${STAMP}|\{"|\[pod/|${MONTH} |\[?${LEVEL}\b|(?:level|ts?|time|pid|caller|logger)=))`
 const WHOLE_LINE = new RegExp(`^${LINE_START}`, 'i')

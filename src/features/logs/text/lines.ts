@@ -2,8 +2,9 @@
 import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
+import { createCutCheck } from './cut-lines.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
-import { brokenStringIn, createCutCheck, createMailCheck } from './unreadable.ts'
+import { brokenStringIn, createMailCheck } from './unreadable.ts'
 import { createLineJoiner } from './wrapped-lines.ts'
 
 /** The part of a browser's `File` that the reader needs. */

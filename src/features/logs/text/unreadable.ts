@@ -3,12 +3,6 @@ import type { LogLine } from '../../../sim/trace/incident.ts'
 import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 import { hasTime } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
-import { isPreamble } from './headings.ts'
-
-/** A pager such as journalctl's ends a long line with `>`. That is neither an arrow nor the end of `<redacted>`. */
-const PAGER_MARK = /(?<!<[^<>]{0,80}|[-=])>$/
-/** The cut may come before the words by which a message is recognised. */
-const CUT_AFTER_LOGGER = /(?:serf|memberlist)[\w.]{0,8}:.{0,30}>$/
 
 const UNINDENTED = /^ ?(?!\{")\S/
 const JSON_LINE = /^\s*[{["]|":|","/
@@ -17,11 +11,6 @@ export const hasOpenQuote = (text: string): boolean => text.replace(/\\./g, '').
 
 export const hasOpenQuoteOrParenthesis = (text: string): boolean =>
   hasOpenQuote(text) || text.lastIndexOf('(') > text.lastIndexOf(')')
-
-/** Whether a pager has cut off a line that may be about membership. */
-export function isCutOff(line: string): boolean {
-  return line.endsWith('>') && PAGER_MARK.test(line) && (mayHaveMessage(line) || CUT_AFTER_LOGGER.test(line))
-}
 
 /**
  * Returns the index of the first line of JSON whose last string is closed on a later line. JSON allows no break there,
@@ -38,7 +27,7 @@ export function brokenStringIn(lines: readonly string[]): number {
 }
 
 /** Sees all lines of a file, and then returns the number of a line that shows the damage. */
-interface FileCheck {
+export interface FileCheck {
   push(line: string): void
   damagedLine(): number | undefined
 }
@@ -67,47 +56,6 @@ export function createMailCheck(): FileCheck {
       above = line
     },
     damagedLine: () => header ?? (breaks > Math.max(1, whole) ? firstBreak : undefined),
-  }
-}
-
-/** These bound the work. */
-const [MAX_CUT_WIDTH, MAX_COMPARED] = [1000, 200]
-/** Serf logs an address after the name of a member that joins, fails or leaves. */
-const WITHOUT_ADDRESS = /serf: EventMember(?:\w*|(?:Join|Failed|Leave):(?: \S*)?)$/
-
-function isUnfinished(text: string): boolean {
-  if (WITHOUT_ADDRESS.test(text) || hasOpenQuoteOrParenthesis(text)) return true
-  // An arrow may be part of a message, but many other whole lines have one too.
-  return mayHaveMessage(text.replaceAll('->', '')) && parseEntry(text).length === 0
-}
-
-/** Padding makes lines equally long too. */
-const isPadded = (text: string): boolean => text.endsWith('  ') || text.includes('   ', text.length / 2)
-
-/** Recognises a log that was cut at a column: its longest lines are of different kinds, and some are unfinished. */
-export function createCutCheck(): FileCheck {
-  let [count, width] = [0, 0]
-  let longest: { readonly text: string; readonly number: number }[] = []
-  return {
-    push(text) {
-      count++
-      // A terminal wraps the command that it shows above the log.
-      if (text.length > width && !isPreamble(text)) [width, longest] = [text.length, []]
-      if (text.length === width && width <= MAX_CUT_WIDTH && longest.length < MAX_COMPARED)
-        longest.push({ text, number: count })
-    },
-    damagedLine() {
-      const lines = longest.filter(({ text }) => !isPadded(text))
-      // Lines of one kind differ only in their names, numbers and spaces.
-      const kinds = new Set(
-        lines.map(({ text }) => text.replace(/(EventMember\w*)|[\w.-]+/g, '$1_').replace(/ +/g, ' ')),
-      )
-      // Whole lines of different kinds can be equally long by chance.
-      const isCut = kinds.size > 1 && lines.some(({ text }) => isUnfinished(text))
-      return isCut
-        ? lines.find(({ text }) => mayHaveMessage(text) || /serf:|memberlist:/.test(text))?.number
-        : undefined
-    },
   }
 }
 

@@ -211,7 +211,8 @@ test('members that were lost together and never seen back may have crashed or be
 test('a Redis id that is cut off is not another member', async () => {
   const [a, b] = ['a', 'b'].map((digit) => digit.repeat(40))
   const lines = [b, 'bbbbb'].map((id) => redis('r', 10, `FAIL message received from ${a} about ${id}`))
-  expect((await reportOf(lines)).outages).toMatchObject([{ member: b }])
+  const { stderr, code } = await cli('logs -', { stdin: lines.join('\n') })
+  expect([code, stderr]).toEqual([2, expect.stringMatching(/Line 2 .* cut off/)])
 })
 
 test('a failover is shown beside the outage', async () => {

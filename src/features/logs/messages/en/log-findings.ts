@@ -304,7 +304,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         'garbled-name': (file: string, line: number) =>
           `A member’s name in line ${line} of ${file} is not in UTF-8. Open the file in an editor, and save it as UTF-8.`,
         'cut-line': (file: string, line: number) =>
-          `Line ${line} of ${file} seems to be about membership, but a pager or a narrow window has cut it off. Save the log again with whole lines, as journalctl --no-pager does.`,
+          `Line ${line} of ${file} seems to be cut off, as by a pager or a narrow window, so messages about membership may be incomplete. Save the log again with whole lines, as journalctl --no-pager does.`,
         'wrapped-line': (file: string, line: number) =>
           `A line break seems to cut a log entry in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
         'mail-source': (file: string, line: number) =>

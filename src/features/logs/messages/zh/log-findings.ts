@@ -213,7 +213,7 @@ export const zhLogFindings = (format: Format): Messages => {
         'garbled-name': (file, line) =>
           `${file} 第 ${line} 行的成员名不是 UTF-8 编码。请用编辑器打开文件，另存为 UTF-8。`,
         'cut-line': (file, line) =>
-          `${file} 第 ${line} 行似乎与成员有关，但被分页器或过窄的窗口截断了。请重新保存完整的日志，例如使用 journalctl --no-pager。`,
+          `${file} 第 ${line} 行似乎被分页器或过窄的窗口截断了，与成员有关的消息可能不完整。请重新保存完整的日志，例如使用 journalctl --no-pager。`,
         'wrapped-line': (file, line) =>
           `${file} 第 ${line} 行起的记录似乎被换行断成了两段。请把日志直接保存为文件，不要从终端复制；或者把断开的行接起来。如果下一行是备注，请在它前面加一个空行。`,
         'mail-source': (file, line) =>

@@ -1,0 +1,143 @@
+/** Recognises lines that a pager or a narrow window has cut off. Reading what is left would lose or invent events. */
+import { MESSAGES } from '../parsing/messages.ts'
+import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
+import { depthOf, hasTime } from './entries.ts'
+import { startsLogLine } from './envelope.ts'
+import { isPreamble } from './headings.ts'
+import { type FileCheck, hasOpenQuote, hasOpenQuoteOrParenthesis } from './unreadable.ts'
+
+/** A pager such as journalctl's ends a long line with `>`. That is neither an arrow nor the end of `<redacted>`. */
+const PAGER_MARK = /(?<!<[^<>]{0,80}|[-=])>$/
+/** The cut may come before the words by which a message is recognised. */
+const CUT_AFTER_LOGGER = /(?:serf|memberlist)[\w.]{0,8}:.{0,30}>$/
+/** `systemctl status` prints this if it has left out the middle of a line. */
+const SYSTEMD_HINT = 'Hint: Some lines were ellipsized'
+
+/** Whether a line bears the mark of a program that has cut off what may be a message about membership. */
+export function isCutOff(line: string): boolean {
+  if (line.startsWith(SYSTEMD_HINT)) return true
+  return line.endsWith('>') && PAGER_MARK.test(line) && (mayHaveMessage(line) || CUT_AFTER_LOGGER.test(line))
+}
+
+/** A template's wording ends at free text, a list or a lookaround. One more word stands for that. */
+const AFTER_WORDING = /(?:\{(?:…|end|members|links)\}|\(\?[=!<]).*/
+/** Matches a template's syntax, and otherwise captures what stands for one character. */
+const TOKEN = /\(\?:|\{\d[\d,]*\}|[()|?*$]|(\\.|\[(?:\\.|[^\]])*\]|.)/g
+
+/** Returns a pattern for any beginning of a template, by letting the line end in place of each character. */
+function beginningsOf(template: string): string {
+  return template
+    .replace(AFTER_WORDING, '{name}')
+    .replace(/\{\(\w+\)\}/g, '(?: \\({name}\\))?')
+    .replace(/\{[a-z"]+\}/g, '\\S{0,300}')
+    .replace(TOKEN, (token, character) => (character ? `(?:${character}|$)` : token))
+}
+
+/** Fewer characters than this say too little. */
+const MIN_BEGINNING_LENGTH = 10
+const BEGINNINGS = MESSAGES.flatMap(([, rows]) => rows.map(([template]) => beginningsOf(template)))
+/** A message follows the punctuation that ends a line's prefix. A logger's name alone begins none. */
+const ENDS_IN_MESSAGE = new RegExp(
+  String.raw`(?<=[^\w\s] +|["\t])(?=.{${MIN_BEGINNING_LENGTH}})(?:${BEGINNINGS.join('|')})$(?<!memberlist:? ?)`,
+)
+
+const stopsBefore = (start: string, end: string): string => `${start}(?!${end})${beginningsOf(end)}$`
+/** The table reads these messages even without their ends, although an end changes what they say. */
+const STOPS_EARLY = new RegExp(
+  [
+    stopsBefore(', suspect timeout', ' reached'),
+    stopsBefore(' is now DOWN,', ' status = shutdown'),
+    stopsBefore('Failed to send .{1,200}: use', ' of closed network'),
+    stopsBefore(String.raw` local pause of \d{1,18}(?:ns?)?`, ' >'),
+  ].join('|'),
+)
+/** Serf logs an address after the name of a member that joins, fails or leaves. Users often delete it, though. */
+const WITHOUT_ADDRESS =
+  /serf: EventMember(?:\w*|(?:Join|Failed|Leave)(?: \(forced\))?:(?: \S*(?: \d*(?:\.\d*){0,2})?)?)$/
+
+/** Log viewers mark the place where they have cut a line. */
+const CUT_MARK = /(?:\.{3}|…|>)$/
+
+const isPartOfMessage = (text: string): boolean =>
+  ENDS_IN_MESSAGE.test(text.replace(CUT_MARK, '')) && parseEntry(text).length === 0
+
+interface Line {
+  readonly text: string
+  readonly number: number
+  /** The next line, if it may continue this one. */
+  below?: string
+}
+
+/** Whether a line begins a message about membership, which neither it nor the next line ends. */
+function breaksOff({ text, below }: Line): boolean {
+  // The rest of a wrapped line begins otherwise than a sentence.
+  if (STOPS_EARLY.test(text)) return !/^[a-z\d>=]/.test(below ?? '')
+  if (!isPartOfMessage(text)) return false
+  const goesOn = (joined: string): boolean => parseEntry(joined).length > 0 || isPartOfMessage(joined)
+  return below === undefined || !(goesOn(text + below) || goesOn(`${text} ${below}`))
+}
+
+/** Whether a message can be read, but ends inside brackets, or in a name inside a quote. */
+function isLeftOpen({ text, below }: Line): boolean {
+  const statements = below === undefined ? parseEntry(text) : []
+  if (statements.length === 0) return false
+  if (hasOpenQuote(text)) return statements.some(({ subject }) => subject && text.endsWith(subject))
+  // Akka breaks a list after its bracket or after an item, and grep keeps only the first line.
+  return hasOpenQuoteOrParenthesis(text) || (depthOf(text) > 0 && !/[[,)] ?$/.test(text))
+}
+
+/** A whole line can look like this too. */
+function seemsUnfinished({ text }: Line): boolean {
+  if (WITHOUT_ADDRESS.test(text) || hasOpenQuoteOrParenthesis(text)) return true
+  // An arrow may be part of a message, but many other whole lines have one too.
+  return mayHaveMessage(text.replaceAll('->', '')) && parseEntry(text).length === 0
+}
+
+/** Padding makes lines equally long too. */
+const isPadded = ({ text }: Line): boolean => text.endsWith('  ') || text.includes('   ', text.length / 2)
+
+/** Counts the kinds of line. Lines of one kind differ only in their names, numbers and spaces. */
+const kindsAmong = (texts: readonly string[]): number =>
+  new Set(texts.map((text) => text.replace(/(EventMember\w*)|[\w.-]+/g, '$1_').replace(/ +/g, ' '))).size
+
+/** Whether lines are equally long because they were cut. Two kinds of whole line can be so by chance. */
+function areCut(lines: readonly Line[]): boolean {
+  const texts = lines.map(({ text }) => text)
+  if (kindsAmong(texts) > 1 && lines.some(seemsUnfinished)) return true
+  // Serf's events differ in so few letters that chance is more likely among them.
+  return kindsAmong(texts.map((text) => text.replace('EventMember', ''))) > 2
+}
+
+/** These bound the work. In a file with more lines, a cut shows in the longest ones. */
+const [MAX_CUT_WIDTH, MAX_COMPARED, MAX_FIRST_LINES] = [1000, 200, 2000]
+
+/** A remark or a command may be longer than the lines that were cut. A line of JSON may have lost its time. */
+const isLogged = (text: string): boolean => (hasTime(text) || startsLogLine(text)) && !isPreamble(text)
+
+/** Recognises a line that breaks off a message, and a log whose longest lines were cut at one column. */
+export function createCutCheck(): FileCheck {
+  let [count, width] = [0, 0]
+  const first: Line[] = []
+  let longest: Line[] = []
+  let above: Line | undefined
+  return {
+    push(text) {
+      if (above && text.trim() !== '' && !hasTime(text) && !isPreamble(text)) above.below = text.trimStart()
+      above = undefined
+      count++
+      const isFirst = count <= MAX_FIRST_LINES
+      const isLongest = text.length > width || (text.length === width && longest.length < MAX_COMPARED)
+      if (!(isFirst || isLongest) || !isLogged(text)) return
+      if (text.length > width) [width, longest] = [text.length, []]
+      if (text.length > MAX_CUT_WIDTH) return
+      above = { text, number: count }
+      if (isFirst) first.push(above)
+      if (isLongest) longest.push(above)
+    },
+    damagedLine() {
+      const unpadded = longest.filter((line) => !isPadded(line))
+      const line = [...first, ...longest].find(breaksOff) ?? longest.find(isLeftOpen)
+      return (line ?? (areCut(unpadded) ? unpadded[0] : undefined))?.number
+    },
+  }
+}
