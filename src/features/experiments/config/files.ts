@@ -118,10 +118,6 @@ export function composeFileIn(input: string, code: string): string {
   return lines.map((line, index) => (from < index && index < to ? line : '')).join('\n')
 }
 
-/** A node may give the file's whole path, or only its name in another folder. */
-export const namesOfPath = (path?: string): string[] =>
-  path ? [path.replace(/^\.\//, ''), path.replace(/.*\//, '')] : []
-
 /** Returns the name of the Compose config, ConfigMap or Secret that holds a line. */
 export function resourceAt(line: number, entries: readonly Entry[]): string | undefined {
   const holder = entries.find((entry) => covers(entry, line))

@@ -47,22 +47,33 @@ export const commandLineOf = (container: Container): string =>
 
 const POD_SOURCE = /\.volumes\.(?:.*\.)?(?:configMap\.name|secret\.name|secret\.secretName)$/
 const SERVICE_SOURCE = /\.(?:configs|volumes)(?:\.source)?$/
+const CONFIG_FILE = /\.(?:conf|ya?ml|hcl|json)$/
 
-const sourceOf = (mount: string): string => mount.replace(/:.*/, '')
-/** A source without an extension is a folder. One for data or logs holds no configuration. */
-const isFolder = (mount: string): boolean =>
-  !/\w\.\w{3,4}$/.test(sourceOf(mount)) && !/(?:data|logs?)\/?(?::|$)/.test(mount)
+/** Returns the source of a mount. For a folder, it returns the files that the command line names in it, if any. */
+function sourcesOf(mount: string, words: readonly string[]): string[] {
+  const [source = '', target] = mount.split(':').map((path) => path.replace(/(?<=.)\/$/, ''))
+  const files = words.filter((word) => word.startsWith(`${target}/`) && CONFIG_FILE.test(word))
+  return target && files.length > 0 ? files.map((file) => source + file.slice(target.length)) : [source]
+}
 
-/** Returns the sources of the files that a container mounts, or undefined if it may have any file. */
+const wordsOf = (commandLine: string): string[] => commandLine.split(/[ =]/)
+
+/** Returns the files and folders that a container mounts, or undefined if it may have any file. */
 export function mountsOf(container: Container, entries: readonly Entry[]): string[] | undefined {
   const [root] = container
   const mounts = root.path.startsWith('services.')
     ? container.filter(({ path, text }) => text !== '' && SERVICE_SOURCE.test(path))
     : entries.filter(({ path, document }) => document === root.document && POD_SOURCE.test(`.${path}`))
-  const mayHoldAnyFile = ({ path, text }: Entry): boolean =>
-    text.includes(PLACEHOLDER) || (/\.volumes(?:\.source)?$/.test(path) && isFolder(text))
-  if (textOf(container, 'extends', 'volumes_from') || mounts.some(mayHoldAnyFile)) return undefined
-  return mounts.map(({ text }) => sourceOf(text))
+  const isUnknown = mounts.some(({ text }) => text.includes(PLACEHOLDER))
+  if (isUnknown || textOf(container, 'extends', 'volumes_from')) return undefined
+  const words = wordsOf(commandLineOf(container))
+  return mounts.flatMap(({ text }) => sourcesOf(text, words))
+}
+
+/** Like `mountsOf`, for a command. Any of its words may be a path, and a variable may be any path. */
+export function pathsGivenTo({ text }: Command): string[] | undefined {
+  const words = wordsOf(text)
+  return text.includes('$') ? undefined : words.flatMap((word) => sourcesOf(word, words))
 }
 
 export interface Command {

@@ -4,7 +4,7 @@
  */
 import { PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
-import { composeFileIn, namesOfPath, ownFileOf, pathsOf, resourceAt, signsOf } from './files.ts'
+import { composeFileIn, ownFileOf, pathsOf, resourceAt, signsOf } from './files.ts'
 import {
   type Command,
   type Container,
@@ -13,11 +13,13 @@ import {
   containersIn,
   covers,
   mountsOf,
+  pathsGivenTo,
   textOf,
 } from './launches.ts'
 import { parseOutline } from './parse.ts'
 import { entriesWithValue, isInFile, type Written } from './precedence.ts'
 import type { ConfigError } from './problems.ts'
+import { type Paths, readersOf, withCopies } from './readers.ts'
 import { PRINTERS } from './scripts.ts'
 import { anySpellingOf } from './syntaxes.ts'
 
@@ -65,8 +67,6 @@ const JOIN = /-memberlist\.join\b/
 /** These images also run clients and scripts, so two of their containers need not both be nodes. */
 const STOCK_IMAGE = new RegExp(`redis|valkey|consul|cassandra|loki|mimir|alertmanager|${PLACEHOLDER}`)
 
-const COPY = /^(?:sudo )?(?:cp|ln|install|sed|envsubst|cat [^<>]{1,200} >) /
-
 interface Source {
   /** The text as it was given, with its headings. */
   readonly input: string
@@ -87,8 +87,8 @@ interface Search {
   readonly startsNode: (commandLine: string) => boolean
   /** Whether it is a node whatever its file says. A Redis that reads another file may be a cache. */
   readonly isSurelyNode: (commandLine: string) => boolean
-  /** Returns the path of a line's file, if the text gives it and makes no copy of that file or its folder. */
-  readonly pathAt: (line: number) => string | undefined
+  /** Returns the paths of a line's file and of its copies. */
+  readonly pathsAt: (line: number) => Paths
 }
 
 export function findNodeWithout(written: readonly Written[], source: Source): readonly ConfigError[] {
@@ -98,11 +98,7 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
   const containers = containersIn(entries)
   const commands = commandsIn(code)
   const paths = pathsOf(source.input)
-  const copied = new Set(commands.flatMap(({ text }) => (COPY.test(text) ? text.split(/[ /<]/) : [])))
-  const pathAt = (line: number): string | undefined => {
-    const path = paths[line - 1]
-    return path?.split('/').some((step) => /\w/.test(step) && copied.has(step)) ? undefined : path
-  }
+  const pathsAt = (line: number): Paths => withCopies(paths[line - 1], commands)
   for (const one of written) {
     const { system, setting } = one
     const lines = entriesWithValue(one).map(({ line }) => line)
@@ -113,7 +109,7 @@ export function findNodeWithout(written: readonly Written[], source: Source): re
       lines,
       startsNode: (text) => starts.some((start) => start.test(text)) && !NO_NODE.test(text),
       isSurelyNode: (text) => system.id !== 'redis' || CLUSTER_MODE.test(text),
-      pathAt,
+      pathsAt,
     }
     // One container's script may start several nodes too.
     const script = containers.flat().find((entry) => lines.some((line) => covers(entry, line)))
@@ -141,20 +137,6 @@ function nodesAmong(containers: readonly Container[], { key, startsNode }: Searc
   })
 }
 
-/**
- * Returns for each node whether it may read one of these files, each given by its names. `inputs` has what each node
- * names, or undefined if it may read anything. A name that no node uses rules nothing out, because the file may be in
- * their image.
- */
-function readersOf(files: readonly string[][], inputs: readonly (string | undefined)[]): boolean[] {
-  // A name counts as a whole word, or as whole steps of a path.
-  const texts = inputs.map((text) => (text === undefined ? text : `/${text.replace(/[ =:]/g, '/')}/`))
-  const used = files.map((names) =>
-    names.map((name) => `/${name}/`).filter((name) => texts.some((text) => text?.includes(name))),
-  )
-  return texts.map((text) => used.some((names) => names.every((name) => text?.includes(name) ?? true)))
-}
-
 /** Returns the line of a node that neither has the setting nor reads a file with it. */
 function containerWithout(
   search: Search,
@@ -170,10 +152,11 @@ function containerWithout(
     return holders.length === 0 || holders.some((entry) => !own.has(entry))
   })
   const reads = readersOf(
-    shared.map((line) => namesOfPath(resourceAt(line, entries) ?? search.pathAt(line))),
-    nodes.map((node) =>
-      search.isSurelyNode(commandLineOf(node)) ? mountsOf(node, entries)?.join(' ') : undefined,
-    ),
+    shared.map((line) => {
+      const resource = resourceAt(line, entries)
+      return resource ? [resource] : search.pathsAt(line)
+    }),
+    nodes.map((node) => (search.isSurelyNode(commandLineOf(node)) ? mountsOf(node, entries) : undefined)),
   )
   const hasSetting = (node: Container): boolean =>
     node.some(({ path, text }) => search.key.test(`${path} ${text}`))
@@ -181,12 +164,10 @@ function containerWithout(
 }
 
 const ASSIGNMENT = /^(?:(?:export|local|readonly|ENV) )?(?!ExecStart)(\w+)\+?=/
-/** A variable or a folder may supply any file. */
-const ANY_FILE = /\$|-config-dir\b|(?:\/|\.d)(?: |$)/
 
 /** Like `containerWithout`. A command gets the setting as its own argument, or through a variable. */
 function commandWithout(
-  { key, lines, startsNode, isSurelyNode, pathAt }: Search,
+  { key, lines, startsNode, isSurelyNode, pathsAt }: Search,
   commands: readonly Command[],
 ): number | undefined {
   const variables = new Set<string>()
@@ -208,8 +189,8 @@ function commandWithout(
   // A variable that no command names is in the environment of all.
   if (shared.length === 0 && !nodes.some(hasSetting)) return undefined
   const reads = readersOf(
-    shared.map((at) => namesOfPath(pathAt(at))),
-    nodes.map(({ text }) => (isSurelyNode(text) && !ANY_FILE.test(text) ? text : undefined)),
+    shared.map(pathsAt),
+    nodes.map((node) => (isSurelyNode(node.text) ? pathsGivenTo(node) : undefined)),
   )
   return nodes.find((node, index) => !hasSetting(node) && !reads[index])?.line
 }

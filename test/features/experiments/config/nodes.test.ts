@@ -144,10 +144,10 @@ describe('Compose', () => {
     ['./a.hcl:/consul/config/b.hcl:ro', '6'],
     ['{ type: bind, source: ./a.hcl, target: /a.hcl }', '6'],
     ['.:/consul/config', '6'],
-    ['~/consul.d:/consul/cfg', '6'],
-    ['/data/consul/config:/consul/config', '6'],
     ['${CONF}:/consul/config/b.hcl', '6'],
-    ['{ type: bind, source: ./config, target: /consul/config }', '6'],
+    ['~/consul.d:/consul/cfg', 'some-nodes: hostname: b'],
+    ['/data/consul/config:/consul/config', 'some-nodes: hostname: b'],
+    ['{ type: bind, source: ./config, target: /consul/config }', 'some-nodes: hostname: b'],
     ['./b.hcl:/consul/config/a.hcl', 'some-nodes: hostname: b'],
     ['./data:/consul/data', 'some-nodes: hostname: b'],
   ])('with a pasted file that one service mounts, another with %s gives %s', (volume, expected) => {
@@ -156,6 +156,24 @@ describe('Compose', () => {
     const services = `==> compose.yml <==\n${compose(agent('a', './a.hcl:/consul/config/a.hcl'), agent('b', volume))}`
     const file = '==> a.hcl <==\ngossip_lan { suspicion_mult = 6 }\n'
     expect([services + file, file + services].map(outcome)).toEqual([expected, expected])
+  })
+
+  test.each([
+    ['./conf/a', './conf/a/', '', '6'],
+    ['./conf/a', './conf', '', '6'],
+    ['/srv/conf/a', './conf/a', '', '6'],
+    ['./conf/a/x.hcl', './conf/a', '', '6'],
+    ['./conf/a', './conf/a', '-config-file=/c/x.hcl', '6'],
+    ['./other', './else', '', '6'],
+    ['./conf/a', './conf/b', '', 'some-nodes: hostname: b'],
+    ['./conf/a', './conf/b', '-config-file=/c/x.hcl', 'some-nodes: hostname: b'],
+    ['./conf/a', './conf/a', '-config-file=/c/y.hcl', 'some-nodes: hostname: b'],
+  ])('conf/a/x.hcl, with the mounts %s and %s and the flag %j, gives %s', (first, second, flag, expected) => {
+    const agent = (name, source, flags = '') =>
+      service(name, `hostname: ${name}`, `command: consul agent ${flags}`, `volumes: ["${source}:/c"]`)
+    const services = compose(agent('a', first, flag.replace('y.hcl', 'x.hcl')), agent('b', second, flag))
+    const file = '==> conf/a/x.hcl <==\ngossip_lan { suspicion_mult = 6 }\n'
+    expect(outcome(`${file}==> compose.yml <==\n${services}`)).toBe(expected)
   })
 
   test('a file that all may read supplies what a flag does not', () => {
@@ -303,6 +321,27 @@ describe('commands', () => {
     expect(outcome(`${first}consul agent -config-file=b.hcl`)).toBe(
       'some-nodes: consul agent -config-file=b.hcl',
     )
+  })
+
+  test.each(['consul agent -config-dir=/etc/NODE/', 'docker run -v ./NODE:/consul/config consul agent'])(
+    'the folder of %j holds only its own files',
+    (command) => {
+      const start = (node) => command.replace('NODE', node)
+      const first = `==> n1/a.hcl <==\ngossip_lan { suspicion_mult = 6 }\n==> start.sh <==\n${start('n1')}\n`
+      expect(outcome(first + start('n1'))).toBe('6')
+      expect(outcome(first + start('n2'))).toBe(`some-nodes: ${start('n2')}`)
+    },
+  )
+
+  test.each([
+    ['cp a.conf b.conf\ncp b.conf c.conf', '9000'],
+    ['sed s/7000/7002/ a.conf > c.conf', '9000'],
+    ['for name in b c; do cp a.conf $name.conf; done', '9000'],
+    ['cp a.conf b.conf', `some-nodes: ${withFile('c.conf')}`],
+    ['cp a.conf a.conf.bak\ncp other.conf c.conf', `some-nodes: ${withFile('c.conf')}`],
+  ])('after %j, a node that reads c.conf gives %s', (copies, expected) => {
+    const write = 'echo "cluster-node-timeout 9000" > a.conf'
+    expect(outcome([write, copies, `${withFile('a.conf')} &`, withFile('c.conf')].join('\n'))).toBe(expected)
   })
 
   test('the commands of one container are told apart', () => {
