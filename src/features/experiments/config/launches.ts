@@ -47,16 +47,26 @@ export const commandLineOf = (container: Container): string =>
 
 const POD_SOURCE = /\.volumes\.(?:.*\.)?(?:configMap\.name|secret\.name|secret\.secretName)$/
 const SERVICE_SOURCE = /\.(?:configs|volumes)(?:\.source)?$/
+const FILE = /\w\.\w{3,}$/
 const CONFIG_FILE = /\.(?:conf|ya?ml|hcl|json)$/
+const DATA_FOLDER = /(?:data|logs?)$|^\/var\/lib\/|^\/(?:loki|tempo|alertmanager)$/
+const PATH_FLAG = /^(?:-v|--volume|source|src|--?config\S*)$/
 
-/** Returns the source of a mount. For a folder, it returns the files that the command line names in it, if any. */
+/** Returns what a mount may supply. Of a folder, that is only the configuration that the command line names in it, if any. */
 function sourcesOf(mount: string, words: readonly string[]): string[] {
   const [source = '', target] = mount.split(':').map((path) => path.replace(/(?<=.)\/$/, ''))
-  const files = words.filter((word) => word.startsWith(`${target}/`) && CONFIG_FILE.test(word))
-  return target && files.length > 0 ? files.map((file) => source + file.slice(target.length)) : [source]
+  // Consul's image reads this folder whatever its arguments are.
+  if (target === undefined || FILE.test(source) || target === '/consul/config') return [source]
+  const named = words.filter(
+    (word, index) =>
+      `${word}/`.startsWith(`${target}/`) &&
+      (CONFIG_FILE.test(word) || PATH_FLAG.test(words[index - 1] ?? '')),
+  )
+  if (named.length > 0) return named.map((path) => source + path.slice(target.length))
+  return DATA_FOLDER.test(target) ? [] : [source]
 }
 
-const wordsOf = (commandLine: string): string[] => commandLine.split(/[ =]/)
+const wordsOf = (commandLine: string): string[] => commandLine.split(/\/?(?:[ =]|$)/)
 
 /** Returns the files and folders that a container mounts, or undefined if it may have any file. */
 export function mountsOf(container: Container, entries: readonly Entry[]): string[] | undefined {
@@ -64,16 +74,22 @@ export function mountsOf(container: Container, entries: readonly Entry[]): strin
   const mounts = root.path.startsWith('services.')
     ? container.filter(({ path, text }) => text !== '' && SERVICE_SOURCE.test(path))
     : entries.filter(({ path, document }) => document === root.document && POD_SOURCE.test(`.${path}`))
-  const isUnknown = mounts.some(({ text }) => text.includes(PLACEHOLDER))
+  const isUnknown = mounts.some(({ text }) => text.includes(PLACEHOLDER) || text.includes('$'))
   if (isUnknown || textOf(container, 'extends', 'volumes_from')) return undefined
   const words = wordsOf(commandLineOf(container))
   return mounts.flatMap(({ text }) => sourcesOf(text, words))
 }
 
-/** Like `mountsOf`, for a command. Any of its words may be a path, and a variable may be any path. */
+/** Like `mountsOf`, for a command. A variable may be any path, unless it is the value of a flag that takes none. */
 export function pathsGivenTo({ text }: Command): string[] | undefined {
   const words = wordsOf(text)
-  return text.includes('$') ? undefined : words.flatMap((word) => sourcesOf(word, words))
+  const paths = words.filter((word, index) => {
+    const before = words[index - 1] ?? ''
+    return PATH_FLAG.test(before) || FILE.test(word) || (word.includes('$') && !before.startsWith('-'))
+  })
+  return paths.some((path) => path.includes('$'))
+    ? undefined
+    : paths.flatMap((path) => sourcesOf(path, words))
 }
 
 export interface Command {

@@ -1,59 +1,80 @@
 /** Decides which nodes read a file, by the files and folders that each of them is given. */
 import type { Command } from './launches.ts'
 
-/** The paths of a file and of its copies. It is undefined if the file could be anywhere. */
+/** Paths of files and folders. Undefined stands for any path. */
 export type Paths = readonly string[] | undefined
 
-const tidy = (path: string): string => path.replace(/^(?:\.{1,2}\/)+(?=.)|(?<=.)\/\*?$/g, '')
+const tidy = (path: string): string => path.replace(/^(?:\.{1,2}\/)+(?=.)|^~|(?<=.)\/\.?$/g, '')
 const nameOf = (path: string): string => path.replace(/.*\//, '')
 const folderOf = (path: string): string => path.replace(/\/?[^/]*$/, '')
-
-/** Paths are relative to unknown folders, so one may be longer at its start. */
 const endsIn = (path: string, end: string): boolean => `/${path}`.endsWith(`/${end.replace(/^\//, '')}`)
 
-function isInFolder(path: string, folder: string): boolean {
-  if (!/\w/.test(folder) || folderOf(path) === '') return false
-  return `/${path}`.includes(`/${folder.replace(/^\//, '')}/`) || endsIn(folder, folderOf(path))
+/** A heading may give a longer path than a command does, and an absolute path is longer than a relative one. */
+const isSame = (given: string, place: string): boolean =>
+  endsIn(place, given) || (given.startsWith('/') && endsIn(given, place))
+
+/** Whether two paths are the same, or one is the other's folder. A bare name may be in the folder of each node. */
+function overlaps(given: string, place: string): boolean {
+  if (`${given}/`.startsWith(`${place}/`) || place.startsWith(`${given}/`)) return true
+  const [givenFolder, placeFolder] = [folderOf(given), folderOf(place)]
+  return (
+    (givenFolder !== '' && placeFolder !== '' && isSame(given, place)) ||
+    (placeFolder !== '' && isSame(given, placeFolder)) ||
+    (givenFolder !== '' && isSame(givenFolder, place))
+  )
 }
 
-const COPY = /^(?:do |then )?(?:sudo )?(?:cp|ln|install|sed|envsubst|cat [^<>]{1,200} >) /
+/** A source without a folder may follow a `cd`, and one with a variable may be in any folder. */
+function mayCopy(source: string, path: string): boolean {
+  const isLoose = !source.includes('/') || source.includes('$')
+  if (isLoose && path.split('/').includes(nameOf(source))) return true
+  return source.startsWith('*') || overlaps(source.replace(/\/[^/]*[*{].*/, ''), path)
+}
+
+const COPY = /^(?:do |then )?(?:sudo )?(?:s?cp|rsync|ln|install|sed(?! -i)|envsubst|cat [^<>]{1,200} >) /
+const AFTER_TARGET = / (?:\|\||2>|&?> ?\/dev\/null).*/
 /** This bounds the work. */
 const MAX_COPIES = 200
 
-/** Follows a file through the commands that copy it or its folder. */
+/** Returns a file's path, and the targets of the commands that may copy it or its folder. */
 export function withCopies(original: string | undefined, commands: readonly Command[]): Paths {
   if (original === undefined) return undefined
   const paths = new Set([tidy(original)])
   for (const { text } of commands.filter(({ text }) => COPY.test(text))) {
-    const sources = text
-      .split(/[ <>]+/)
-      .slice(1)
-      .map(tidy)
-    const target = sources.pop() ?? ''
-    const copied = [...paths].filter((path) =>
-      sources.some((source) => nameOf(source) === nameOf(path) || isInFolder(path, source)),
-    )
-    if (copied.length === 0) continue
+    const words = text.replace(AFTER_TARGET, '').split(/[ <>:]+/)
+    const target = tidy(words.pop() ?? '')
+    const sources = words.filter((word) => /\w/.test(word) || word === '*').map(tidy)
+    if (![...paths].some((path) => sources.some((source) => mayCopy(source, path)))) continue
     if (/\$|^\W*$/.test(target) || paths.size > MAX_COPIES) return undefined
-    for (const path of copied) paths.add(/\.\w+$(?<!\.d)/.test(target) ? target : `${target}/${nameOf(path)}`)
+    paths.add(target)
   }
   return [...paths]
 }
 
 /**
- * Returns for each node whether it may read one of the files. A node reads a file if it is given its path or its
- * folder. If none is, the file's name is enough. A file that no node is given may be in their image, so all read it.
+ * Returns a test of whether a node's path supplies a file. It is undefined if no node is given the file, which may
+ * then be in the image of all.
  */
+function supplierTest(
+  paths: readonly string[],
+  given: readonly string[],
+): ((path: string) => boolean) | undefined {
+  const isAmong = (places: readonly string[]) => (path: string) =>
+    places.some((place) => overlaps(path, place))
+  // A heading may give only the file's name, or its path inside the container.
+  const namesakes = given.filter((path) => paths.some((own) => nameOf(own) === nameOf(path)))
+  const isLocated = paths[0]?.includes('/') && given.some(isAmong(paths))
+  const supplies = isAmong(isLocated ? paths : [...paths, ...namesakes])
+  return given.some(supplies) ? supplies : undefined
+}
+
+/** Returns for each node whether it may read one of the files. `inputs` has the paths that each node is given. */
 export function readersOf(files: readonly Paths[], inputs: readonly Paths[]): boolean[] {
   const given = inputs.map((paths) => paths?.map(tidy))
-  const readers = files.map((paths = []) => {
-    const byPath = (input: string): boolean =>
-      paths.some((path) => endsIn(input, path) || isInFolder(path, input))
-    const byName = (input: string): boolean => paths.some((path) => nameOf(input) === nameOf(path))
-    return [byPath, byName].find((matches) => given.some((own) => own?.some(matches)))
-  })
-  // The current folder may hold any file.
-  const mayRead = (own: Paths, matches?: (input: string) => boolean): boolean =>
-    !own || !matches || own.some((input) => input === '.' || matches(input))
-  return given.map((own) => readers.some((matches) => mayRead(own, matches)))
+  const all = given.flatMap((paths) => paths ?? [])
+  const tests = files.map((paths) => paths && supplierTest(paths, all))
+  // The current folder and its parent may hold any file.
+  return given.map((own) =>
+    tests.some((supplies) => !supplies || !own || own.some((path) => /^\.+$/.test(path) || supplies(path))),
+  )
 }

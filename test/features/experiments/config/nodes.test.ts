@@ -144,6 +144,7 @@ describe('Compose', () => {
     ['./a.hcl:/consul/config/b.hcl:ro', '6'],
     ['{ type: bind, source: ./a.hcl, target: /a.hcl }', '6'],
     ['.:/consul/config', '6'],
+    ['$PWD/config:/consul/config', '6'],
     ['${CONF}:/consul/config/b.hcl', '6'],
     ['~/consul.d:/consul/cfg', 'some-nodes: hostname: b'],
     ['/data/consul/config:/consul/config', 'some-nodes: hostname: b'],
@@ -165,6 +166,7 @@ describe('Compose', () => {
     ['./conf/a/x.hcl', './conf/a', '', '6'],
     ['./conf/a', './conf/a', '-config-file=/c/x.hcl', '6'],
     ['./other', './else', '', '6'],
+    ['./conf/a', './b/conf/a', '', 'some-nodes: hostname: b'],
     ['./conf/a', './conf/b', '', 'some-nodes: hostname: b'],
     ['./conf/a', './conf/b', '-config-file=/c/x.hcl', 'some-nodes: hostname: b'],
     ['./conf/a', './conf/a', '-config-file=/c/y.hcl', 'some-nodes: hostname: b'],
@@ -342,6 +344,31 @@ describe('commands', () => {
   ])('after %j, a node that reads c.conf gives %s', (copies, expected) => {
     const write = 'echo "cluster-node-timeout 9000" > a.conf'
     expect(outcome([write, copies, `${withFile('a.conf')} &`, withFile('c.conf')].join('\n'))).toBe(expected)
+  })
+
+  test.each([
+    'consul agent -config-file=/etc/consul/b.hcl',
+    'consul agent -data-dir=/etc/consul -config-file=b.hcl',
+    'consul agent -data-dir . -bind=$IP -config-file=b.hcl',
+    'docker run -v consul:/consul/data consul agent',
+    'docker run -v /etc/consul:/c consul agent -config-dir=/c/client',
+  ])('no word of %j stands for the folder of /etc/consul/a.hcl', (other) => {
+    const file = '==> /etc/consul/a.hcl <==\ngossip_lan { suspicion_mult = 6 }\n==> start.sh <==\n'
+    const first = 'consul agent -config-file=/etc/consul/a.hcl &\n'
+    expect(outcome(file + first + other)).toBe(`some-nodes: ${other}`)
+  })
+
+  test.each([
+    ['cp -r a b', '9000'],
+    ['cp -r a/conf b/', '9000'],
+    ['cp a/conf/*.conf b/conf/', '9000'],
+    ['cp -a /srv/a/. b 2>/dev/null || exit 1', '9000'],
+    ['cp -r a c', `some-nodes: ${withFile('b/conf/r.conf')}`],
+    ['cp default/r.conf b/conf/r.conf', `some-nodes: ${withFile('b/conf/r.conf')}`],
+  ])('after %j, a node that reads the folder b gives %s', (copy, expected) => {
+    const write = 'echo "cluster-node-timeout 9000" > /srv/a/conf/r.conf'
+    const starts = [`${withFile('a/conf/r.conf')} &`, withFile('b/conf/r.conf')]
+    expect(outcome([write, copy, ...starts].join('\n'))).toBe(expected)
   })
 
   test('the commands of one container are told apart', () => {
