@@ -121,6 +121,11 @@ describe('a single line', () => {
 
   test.each([
     'agent: Node info in sync',
+    '- (Re)initializing CredentialsCache (validity period/update interval/max entries) (2000/2000/1000)',
+    'systemd[1]: Starting Nomad...',
+    'systemd[1]: Started node_exporter.service - Node Exporter.',
+    'memberlist: Push/Pull with cedar failed: EOF',
+    '{"@message":"Node registered","@module":"agent"}',
     'agent: Registered Node consul-server-1',
     'memberlist: Marking cedar as failed, suspect timeout reached',
     'memberlist: Refuting a suspect message',

@@ -1,5 +1,5 @@
 /** Recognises lines that a pager or a narrow window has cut off. Reading what is left would lose or invent events. */
-import { MESSAGES } from '../parsing/messages.ts'
+import { isFact, MESSAGES } from '../parsing/messages.ts'
 import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 import { depthOf, hasTime } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
@@ -19,27 +19,37 @@ export function isCutOff(line: string): boolean {
   return line.endsWith('>') && PAGER_MARK.test(line) && (mayHaveMessage(line) || CUT_AFTER_LOGGER.test(line))
 }
 
-/** A template's wording ends at free text, a list or a lookaround. One more word stands for that. */
-const AFTER_WORDING = /(?:\{(?:…|end|members|links)\}|\(\?[=!<]).*/
+/** An optional start and free text could match anything, so they are no part of a template's wording. */
+const NO_WORDING = /^\(\?:.*?\)\?|\{(?:…|end)\}.*/g
+/** A list or a lookaround stands where a name begins. */
+const LAST_NAME = /(?:\{(?:members|links)\}|\(\?[=!<]).*/
 /** Matches a template's syntax, and otherwise captures what stands for one character. */
 const TOKEN = /\(\?:|\{\d[\d,]*\}|[()|?*$]|(\\.|\[(?:\\.|[^\]])*\]|.)/g
 
-/** Returns a pattern for any beginning of a template, by letting the line end in place of each character. */
+/**
+ * Returns a pattern for any beginning of a template, by letting the line end in place of each character. Each
+ * placeholder matches any one word.
+ */
 function beginningsOf(template: string): string {
   return template
-    .replace(AFTER_WORDING, '{name}')
+    .replace(LAST_NAME, '{name}')
+    .replace(NO_WORDING, '')
     .replace(/\{\(\w+\)\}/g, '(?: \\({name}\\))?')
-    .replace(/\{[a-z"]+\}/g, '\\S{0,300}')
+    .replace(/\{[a-z"]+\}/g, '[^\\s"]{0,300}')
     .replace(TOKEN, (token, character) => (character ? `(?:${character}|$)` : token))
 }
 
-/** Fewer characters than this say too little. */
-const MIN_BEGINNING_LENGTH = 10
-const BEGINNINGS = MESSAGES.flatMap(([, rows]) => rows.map(([template]) => beginningsOf(template)))
-/** A message follows the punctuation that ends a line's prefix. A logger's name alone begins none. */
-const ENDS_IN_MESSAGE = new RegExp(
-  String.raw`(?<=[^\w\s] +|["\t])(?=.{${MIN_BEGINNING_LENGTH}})(?:${BEGINNINGS.join('|')})$(?<!memberlist:? ?)`,
+/** The lines that only identify a writer are left out. They begin like many others, as `Starting Consul` does. */
+const BEGINNINGS = MESSAGES.flatMap(([, rows]) =>
+  rows.flatMap(([template, kind]) => (isFact(kind) ? [] : beginningsOf(template))),
 )
+/** A message follows the punctuation that ends a line's prefix. */
+const AFTER_PREFIX = String.raw`(?<=[^\w\s] +|["\t])`
+/** It takes ten letters, a long word and another, a Redis id, or three words. `Node Exporter` says too little. */
+const LONG_ENOUGH = String.raw`(?=\w{10}|\w{7,9} \S{3}|\w+ (?:[\da-f]{8}|\S+ \S))`
+const ENDS_IN_MESSAGE = new RegExp(`${AFTER_PREFIX}${LONG_ENOUGH}(?:${BEGINNINGS.join('|')})$`)
+/** Only this much of a line's end is searched, because that pattern is slow. */
+const MAX_BEGINNING_LENGTH = 160
 
 const stopsBefore = (start: string, end: string): string => `${start}(?!${end})${beginningsOf(end)}$`
 /** The table reads these messages even without their ends, although an end changes what they say. */
@@ -59,7 +69,8 @@ const WITHOUT_ADDRESS =
 const CUT_MARK = /(?:\.{3}|…|>)$/
 
 const isPartOfMessage = (text: string): boolean =>
-  ENDS_IN_MESSAGE.test(text.replace(CUT_MARK, '')) && parseEntry(text).length === 0
+  ENDS_IN_MESSAGE.test(text.slice(-MAX_BEGINNING_LENGTH).replace(CUT_MARK, '')) &&
+  parseEntry(text).length === 0
 
 interface Line {
   readonly text: string
@@ -70,7 +81,7 @@ interface Line {
 
 /** Whether a line begins a message about membership, which neither it nor the next line ends. */
 function breaksOff({ text, below }: Line): boolean {
-  // The rest of a wrapped line begins otherwise than a sentence.
+  // A next line that begins like a sentence is a remark, and not the rest of this one.
   if (STOPS_EARLY.test(text)) return !/^[a-z\d>=]/.test(below ?? '')
   if (!isPartOfMessage(text)) return false
   const goesOn = (joined: string): boolean => parseEntry(joined).length > 0 || isPartOfMessage(joined)
@@ -109,7 +120,7 @@ function areCut(lines: readonly Line[]): boolean {
 }
 
 /** These bound the work. In a file with more lines, a cut shows in the longest ones. */
-const [MAX_CUT_WIDTH, MAX_COMPARED, MAX_FIRST_LINES] = [1000, 200, 2000]
+const [MAX_CUT_WIDTH, MAX_COMPARED, MAX_FIRST_LINES] = [1000, 200, 500]
 
 /** A remark or a command may be longer than the lines that were cut. A line of JSON may have lost its time. */
 const isLogged = (text: string): boolean => (hasTime(text) || startsLogLine(text)) && !isPreamble(text)
