@@ -218,6 +218,8 @@ export function describeRefusal(refusal: LogRefusal, { logFindings }: Messages):
     case 'cut-line':
     case 'wrapped-line':
     case 'mail-source':
+    case 'unread-date':
+    case 'binary-match':
       return errors[refusal.code](refusal.file, refusal.line)
     case 'nested-records':
       return errors[refusal.code](refusal.file, refusal.line, refusal.filter)

@@ -18,7 +18,13 @@ export type LogRefusal =
   | { readonly code: 'line-too-long'; readonly file: string; readonly maximum: number }
   | { readonly code: 'not-text' | 'archive' | 'damaged-gzip'; readonly file: string }
   | {
-      readonly code: 'garbled-name' | 'cut-line' | 'wrapped-line' | 'mail-source'
+      readonly code:
+        | 'garbled-name'
+        | 'cut-line'
+        | 'wrapped-line'
+        | 'mail-source'
+        | 'unread-date'
+        | 'binary-match'
       readonly file: string
       readonly line: number
     }

@@ -146,6 +146,7 @@ export async function readLogs(
           })
         return
       }
+      if (time?.hasUnreadDate) throw new LogError({ code: 'unread-date', file: name, line: number })
       usedLines += lineCount
       sampler.markEvent()
       const line = { file: name, number, text: storedLine(text) }

@@ -3,7 +3,8 @@
  * This reads the writer's name from the envelopes, and flattens JSON and logfmt into plain text.
  */
 
-import { MONTH, spellEpoch, withoutZoneName } from '../time/time.ts'
+import { MONTH } from '../time/months.ts'
+import { spellEpoch, withoutZoneName } from '../time/time.ts'
 import { pairsIn, streamOf } from './labels.ts'
 
 export interface Unwrapped {

@@ -4,7 +4,7 @@ import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
 import { createCutCheck } from './cut-lines.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
-import { brokenStringIn, createMailCheck } from './unreadable.ts'
+import { brokenStringIn, createMailCheck, isBinaryMatch } from './unreadable.ts'
 import { createLineJoiner } from './wrapped-lines.ts'
 
 /** The part of a browser's `File` that the reader needs. */
@@ -83,7 +83,10 @@ export async function readLines(
     cut.push(text)
     onLine(text, isBlankPadding)
   }
-  const refuse = (code: 'mail-source' | 'cut-line' | 'wrapped-line', line?: number): void => {
+  const refuse = (
+    code: 'mail-source' | 'cut-line' | 'wrapped-line' | 'binary-match',
+    line?: number,
+  ): void => {
     if (line) throw new LogError({ code, file: file.name, line })
   }
   const refuseWrap = (line: number): void => {
@@ -92,6 +95,7 @@ export async function readLines(
     refuse('wrapped-line', line)
   }
   const joiner = createLineJoiner(passOn, refuseWrap)
+  let count = 0
   const emit = (text: string): void => {
     // Searching for single characters is many times faster than either pattern.
     const isClean = !MARKS.some((mark) => text.includes(mark))
@@ -100,6 +104,8 @@ export async function readLines(
       : text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
     const lines = plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')
     for (const line of lines) {
+      count++
+      if (isBinaryMatch(line)) refuse('binary-match', count)
       mail.push(line)
       if (splitRecords) passOn(line, isPadding(line))
       else joiner.push(line)

@@ -2,7 +2,7 @@
  * Keeps only what is recognised in a log line: times, quantities, addresses, the names of members, and common words.
  * A secret need not have a telling name or shape, so everything else is hidden.
  */
-import { MONTH } from '../time/time.ts'
+import { MONTH } from '../time/months.ts'
 import { MASK } from './credentials.ts'
 import { isCommonWord } from './vocabulary.ts'
 

@@ -1,4 +1,5 @@
 /** Finds the time of a log line, wherever its envelopes put it. */
+import { MONTH, monthOf } from './months.ts'
 import { minutesOfName, ZONE_NAMES, type Zones } from './zones.ts'
 
 /** The parts that a written time can lack, most important first. */
@@ -17,6 +18,8 @@ export interface LogTime {
   readonly readings?: Readonly<Partial<Record<DateOrder, number>>>
   /** The zone's abbreviation, if it has one. An ambiguous one counts as a missing zone. */
   readonly zone?: string
+  /** What stands before the time looks like a date, but could not be read. */
+  readonly hasUnreadDate?: true
 }
 
 export const DATE_ORDERS = ['day-first', 'month-first', 'year-first'] as const
@@ -40,9 +43,6 @@ export const missingParts = (missing: number): TimePart[] =>
 export const lacks = (missing: number, part: TimePart): boolean => (missing & bitOf(part)) !== 0
 export const lacksZone = ({ missing }: LogTime): boolean => lacks(missing, 'zone')
 
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
-export const MONTH = `(?:${MONTHS.join('|')})`
-
 const OFFSET = String.raw`[+-]\d\d(?::?\d\d)?(?!\d)`
 /** A zone's name. It is not matched after syslog's time, where a word such as WEST is the host's name. */
 const ZONE_NAME = String.raw` (?<!${MONTH} {1,2}\d\d? [\d:.]{8,15} )(?:${ZONE_NAMES.join('|')})(?![\w.-])`
@@ -56,7 +56,7 @@ const CLOCK = new RegExp(
 
 /** How a date can be written. Each must end where the clock begins. */
 const DATES = [
-  /(?<year>\d{4})[-/.](?<month>\d\d?)[-/.](?<day>\d\d?)[T _-]{1,3}$/,
+  /(?<year>\d{4})[-/.](?<month>\d\d?)[-/.](?<day>\d\d?)[T\s_,|[\]-]{1,3}$/,
   /(?<!\d)(?<year>20\d\d)(?<month>[01]\d)(?<day>[0-3]\d)[T _-]$/,
   new RegExp(String.raw`(?<year>\d{4})-(?<month>${MONTH})-(?<day>\d\d) $`),
   // In these two, the order of the numbers varies by country and by program.
@@ -71,7 +71,25 @@ const DATES = [
   // syslog
   new RegExp(String.raw`(?<month>${MONTH}) {1,2}(?<day>\d\d?)(?:,? (?<year>\d{4}))? (?:@ )?$`),
 ]
+/** journalctl's date in any language. Other words can stand there too, so it counts only if it names a month. */
+const TRANSLATED_DATE = /(?<![\p{L}\d])(?<month>\p{L}{3,5}|\d\d?[月월])\.? {1,2}(?<day>\d\d?) $/u
+/** What is left of a date in another format: a short one at the start of a line, a whole one in numbers, or its end. */
+const LIKE_A_DATE = new RegExp(
+  [
+    String.raw`(?:^|[:>] ?)(?:[\p{L}\p{M}]{2,10}\.? {1,2}\d\d?,?|\d\d? \p{L}{3}\.?|\d\d\.\d\d\.?) +$`,
+    String.raw`(?<![\d.])(?:20\d\d([-/.])\d\d?\1\d\d?|\d\d?([-/.])\d\d?\2(?:20\d\d))(?!\d)`,
+    String.raw`(?: 20\d\d(?:,| at| -)?|\d\p{Lo}) +$`,
+  ].join('|'),
+  'u',
+)
 const MAX_DATE_LENGTH = 20
+
+function dateEnding(text: string): Record<string, string | undefined> | undefined {
+  const date = DATES.find((pattern) => pattern.test(text))?.exec(text)?.groups
+  if (date) return date
+  const translated = TRANSLATED_DATE.exec(text)?.groups
+  return monthOf(translated?.month ?? '') > 0 ? translated : undefined
+}
 
 /** Valkey's milliseconds, and the seconds of `journalctl -o short-unix`. */
 export const BARE_EPOCH = /(?<=:[MSCX] )\d{13}(?= )|^\d{10}\.\d{6}(?= )/
@@ -93,7 +111,7 @@ function timeAt(
 ): LogTime | null {
   const hour = half ? (Number(clockHour) % 12) + (half === ' PM' ? 12 : 0) : Number(clockHour)
   if (hour > 23) return null
-  const date = DATES.find((pattern) => pattern.test(before))?.exec(before)?.groups
+  const date = dateEnding(before)
   const zoneMinutes = zone === undefined ? undefined : minutesEast(zone)
   const seconds = (hour * 60 + Number(minute) - (zoneMinutes ?? 0)) * 60 + Number(second)
   const clockMs = seconds * 1000 + Number((fraction ?? '').slice(0, 3).padEnd(3, '0'))
@@ -105,7 +123,8 @@ function timeAt(
   const name = zone && zoneNameOf(zone)
   if (date?.first === undefined) {
     const ms = midnightOf(date?.year, date?.month, date?.day) + clockMs
-    return Number.isNaN(ms) ? null : { ms, missing, zone: name }
+    const isUnread = date === undefined && LIKE_A_DATE.test(before)
+    return Number.isNaN(ms) ? null : { ms, missing, zone: name, ...(isUnread && { hasUnreadDate: true }) }
   }
   const midnights = {
     'month-first': date.dot ? NaN : midnightOf(date.third, date.first, date.second),
@@ -123,7 +142,7 @@ function timeAt(
 
 /** Returns NaN if there is no such date. A year of two digits is in this century. */
 function midnightOf(year = '2000', writtenMonth = '1', day = '1'): number {
-  const month = MONTHS.indexOf(writtenMonth) + 1 || Number(writtenMonth)
+  const month = monthOf(writtenMonth)
   // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
   const midnight = new Date(Date.UTC(Number(year.padStart(4, '20')), month - 1, Number(day)))
   return midnight.getUTCMonth() === month - 1 && day.length <= 2 ? midnight.getTime() : NaN

@@ -309,6 +309,10 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           `A line break seems to cut a log entry in two at line ${line} of ${file}. Save the log to a file instead of copying it from a terminal, or join its lines. If the next line is a remark, put a blank line above it.`,
         'mail-source': (file: string, line: number) =>
           `Line ${line} of ${file} is from the encoded source of a mail. Copy the mail as it is displayed, and save each attachment as a file.`,
+        'unread-date': (file: string, line: number) =>
+          `The date in line ${line} of ${file} cannot be read. Save the log with dates such as 2026-03-04, as journalctl -o short-iso does.`,
+        'binary-match': (file: string, line: number) =>
+          `Line ${line} of ${file} says that grep left out the matches in a file with binary data, which a crash can leave in a log. Run grep again with -a. If that file is not a log, delete the line.`,
         'nested-records': (file: string, line: number, filter: string) =>
           `The JSON at line ${line} of ${file} holds several records. Put each on a line of its own, for example with jq -c '${filter}'.`,
         'not-text': (file: string) => `${file} is not text. Export a binary journal with journalctl first.`,

@@ -218,6 +218,10 @@ export const zhLogFindings = (format: Format): Messages => {
           `${file} 第 ${line} 行起的记录似乎被换行断成了两段。请把日志直接保存为文件，不要从终端复制；或者把断开的行接起来。如果下一行是备注，请在它前面加一个空行。`,
         'mail-source': (file, line) =>
           `${file} 第 ${line} 行来自经过编码的邮件源码。请复制邮件显示出来的正文，并把每个附件另存为文件。`,
+        'unread-date': (file, line) =>
+          `无法识别 ${file} 第 ${line} 行的日期。请以 2026-03-04 这样的日期格式保存日志，例如使用 journalctl -o short-iso。`,
+        'binary-match': (file, line) =>
+          `${file} 第 ${line} 行表明 grep 略去了某个含二进制数据的文件中的匹配行，而崩溃可能在日志中留下这类数据。请加上 -a 重新运行 grep。如果该文件不是日志，请删除此行。`,
         'nested-records': (file, line, filter) =>
           `${file} 第 ${line} 行的 JSON 含有多条记录。请让每条记录各占一行，例如使用 jq -c '${filter}'。`,
         'not-text': (file) => `${file} 不是文本。二进制的 journal 请先用 journalctl 导出。`,
