@@ -20,7 +20,13 @@ export type ConfigError =
       readonly line: number
     }
   | {
-      readonly code: 'variable-block' | 'loki-or-tempo' | 'unnamed-memberlist' | 'serf-profile' | 'tcp-pings'
+      readonly code:
+        | 'variable-block'
+        | 'hidden'
+        | 'loki-or-tempo'
+        | 'unnamed-memberlist'
+        | 'serf-profile'
+        | 'tcp-pings'
       readonly line: number
     }
   /** `pool` is the `id` of the only system that it affects. */

@@ -27,6 +27,7 @@ import {
   findEdit,
   findEnvFile,
   findFlagInExpression,
+  findHidden,
   findIgnoredVariable,
   findInclude,
   findOperator,
@@ -176,6 +177,8 @@ export function readConfig(input: string, chosenId?: string): Config {
     ...findIgnoredVariable(written, source.entries),
     ...findOperator(lines),
   )
+  // The other errors say more about the same line.
+  if (errors.length === 0) errors.push(...findHidden(written, original))
   // A variable may turn out not to matter: see `errorsFor`.
   if (errors.every(({ code }) => code === 'placeholder'))
     errors.push(

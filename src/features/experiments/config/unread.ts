@@ -153,6 +153,29 @@ export function findInclude(
   return line > 0 && isAffected ? [{ code: 'include', line }] : []
 }
 
+/** A file that could not be printed, or Consul's whole configuration in a variable. */
+const HIDDEN =
+  /^(?:cat|grep|head|tail): .*: Permission denied|CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$|\{\{)/
+/** A file in a Kubernetes Secret. Alertmanager's has no gossip settings. */
+const ENCODED_FILE = /^\s+(?!alertmanager)[\w.-]+\.(?:conf|ya?ml|hcl|json): ["']?[A-Za-z\d+/]{20,}=*["']?\s*$/
+const FLAGS_VARIABLE =
+  /(?:(?:redis|valkey)-server|alertmanager|loki|mimir|tempo) .{0,500}\$\{?(\w{0,50}(?:FLAGS|ARGS|OPTS|OPTIONS))\b/
+
+/** Finds a line that stands for settings which are not in the text. The weaker signs count only if it has none. */
+export function findHidden(written: readonly Written[], original: string): readonly ConfigError[] {
+  const code = withExpressions(original)
+  function hidesSettings(line: string): boolean {
+    if (HIDDEN.test(line)) return true
+    if (written.length > 0) return false
+    const [, name] = FLAGS_VARIABLE.exec(line) ?? []
+    return (
+      ENCODED_FILE.test(line) || (name !== undefined && !new RegExp(`(?<![{$])\\b${name}[=:]`).test(code))
+    )
+  }
+  const line = code.split('\n').findIndex(hidesSettings) + 1
+  return line > 0 ? [{ code: 'hidden', line }] : []
+}
+
 /** As in Compose, `docker run` and Kubernetes. */
 const ENV_FILE = /(?:\benv_file|\benvFrom):(?! *\[ *\])|--env-file\b/
 const BITNAMI_REDIS = /bitnami\w*\/(?:redis|valkey)/

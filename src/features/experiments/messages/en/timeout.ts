@@ -108,6 +108,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         template:
           'the template may write gossip settings here. Give the file that it produces, or replace this line with the settings in use.',
         'variable-block': 'this block of settings comes from a variable. Write out the settings in use.',
+        hidden:
+          'this line stands for settings that the text does not show. Give those settings, or delete the line if none is about gossip.',
         'loki-or-tempo':
           'this setting may belong to Loki or to Tempo, whose defaults differ. Give the configuration of only one of them.',
         'unnamed-memberlist':

@@ -1,0 +1,26 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: Shells write substitutions that way.
+/** The defaults are not assumed if a line stands for settings that the text does not show. */
+import { expect, test } from 'vitest'
+import { readConfig } from '../../../../src/features/experiments/config/read.ts'
+
+const CONSUL = 'services:\n  a:\n    image: hashicorp/consul:1.20\n    environment:\n'
+const SECRET = 'kind: Secret\ndata:\n'
+const REDIS = 'redis-server --cluster-enabled yes'
+
+test.each([
+  ['consul', `${CONSUL}      CONSUL_LOCAL_CONFIG: \${CONFIG}`],
+  ['consul', `${CONSUL}      - CONSUL_LOCAL_CONFIG=$CONFIG`],
+  ['consul', 'data_dir = "/opt"\n$ cat gossip.hcl\ncat: gossip.hcl: Permission denied'],
+  ['consul', `${SECRET}  consul.hcl: ${btoa('gossip_lan { suspicion_mult = 8 }')}`],
+  ['redis', `${REDIS} \${EXTRA_FLAGS}`],
+])('for %s, the last line of %j is refused', (system, text) => {
+  expect(readConfig(text, system).errors).toEqual([{ code: 'hidden', line: text.split('\n').length }])
+})
+
+test.each([
+  ['consul', `${CONSUL}      CONSUL_LOCAL_CONFIG: '{"datacenter": "\${DC}"}'`],
+  ['consul', `${CONSUL}      # CONSUL_LOCAL_CONFIG: \${CONFIG}`],
+  ['redis', `ARGS="--appendonly yes"\n${REDIS} $ARGS`],
+  ['redis', `${REDIS} --port $PORT`],
+  ['redis', `${REDIS} $ARGS --cluster-node-timeout 9000`],
+])('for %s, %j is read', (system, text) => expect(readConfig(text, system).errors).toEqual([]))
