@@ -36,8 +36,7 @@ export const enCodeView = ({ number }: Format) => ({
   storage: {
     saved: 'Your script stays in this browser.',
     unsaved: 'Your work is not saved: this browser’s storage is full or disabled.',
-    replaced:
-      'An edit replaced another version of your script, perhaps from another tab. That version is kept.',
+    replaced: 'An edit replaced another version of your script. That version is kept.',
     download: 'Download it',
     discard: 'Discard it',
     restore: 'Restore the replaced version',

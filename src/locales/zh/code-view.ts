@@ -32,7 +32,7 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   storage: {
     saved: '代码保存在本浏览器中。',
     unsaved: '你的内容尚未保存：此浏览器的存储空间已满或已被禁用。',
-    replaced: '一次编辑覆盖了代码的另一个版本（可能来自其他标签页）。该版本已保留。',
+    replaced: '一次编辑覆盖了代码的另一个版本。该版本已保留。',
     download: '下载',
     discard: '丢弃',
     restore: '恢复被覆盖的版本',
