@@ -1,4 +1,4 @@
-/** A date is read or refused, but never dropped. grep's word that it left lines out is heeded. */
+/** A date in another language or format is read or refused, and so is the output of grep that lacks lines. */
 import { expect, test } from 'vitest'
 import { cli } from '../../support/cli.ts'
 import { eventsIn } from './support.ts'
@@ -39,6 +39,11 @@ test.each([
   '2026/3/4 下午 2:00:00',
   'date=2026-03-04 time=14:00:00',
   '04.03. 14:00:00',
+  'de març 04 14:00:00',
+  'Thg 10 04 14:00:00',
+  'ต.ค. 04 14:00:00',
+  '04-Okt-2026 14:00:00',
+  'paź 30 14:00:00 INFO  14:00:00,123',
   '04.25.2025 14:00:00',
 ])('the date of %s is refused', async (time) =>
   expect(await eventsIn(outage(time, time))).toEqual({ code: 'unread-date', file: 'a.log', line: 1 }),
@@ -50,15 +55,20 @@ test.each(['2026-03-04, 14:00:00', '2026-03-04\t14:00:00', '[2026-03-04] [14:00:
     expect((await eventsIn(outage(time, time)))[0].timeMs).toBe(Date.parse('2026-03-04T14:00Z')),
 )
 
-test.each(['INFO  14:00:00,000', '[worker-2048] 14:00:00', 'paź 30 14:00:00 2026-10-30T14:00:00Z'])(
-  '%s needs no other date',
-  async (time) => expect(await eventsIn(outage(time, time))).toHaveLength(2),
-)
+test.each([
+  'INFO  14:00:00,000',
+  '[worker-2048] 14:00:00',
+  'node 1 14:00:00',
+  'app-2026-03-04.log:14:00:00',
+  '2026-03-04/n1.log:14:00:00',
+  'paź 30 14:00:00 2026-10-30T14:00:00Z',
+])('%s needs no other date', async (time) => expect(await eventsIn(outage(time, time))).toHaveLength(2))
 
-test.each(['grep: /var/log/serf.log: binary file matches', 'Binary file (standard input) matches'])(
-  'a log that ends in %j is refused',
-  async (note) => {
-    const text = `${outage('Oct 30 14:00:00', 'Oct 30 15:00:00')}\n${note}\n`
-    expect(await eventsIn(text)).toEqual({ code: 'binary-match', file: 'a.log', line: 3 })
-  },
-)
+test.each([
+  'grep: /var/log/serf.log: binary file matches',
+  'Binary file (standard input) matches',
+  'a.log: binary file matches (found "\\0" byte around offset 9)',
+])('a log that ends in %j is refused', async (note) => {
+  const text = `${outage('Oct 30 14:00:00', 'Oct 30 15:00:00')}\n${note}\n`
+  expect(await eventsIn(text)).toEqual({ code: 'binary-match', file: 'a.log', line: 3 })
+})

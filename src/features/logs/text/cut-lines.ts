@@ -45,7 +45,7 @@ const BEGINNINGS = MESSAGES.flatMap(([, rows]) =>
 )
 /** A message follows the punctuation that ends a line's prefix. */
 const AFTER_PREFIX = String.raw`(?<=[^\w\s] +|["\t])`
-/** It takes ten letters, a long word and another, a Redis id, or three words. `Node Exporter` says too little. */
+/** Two words of which the first is short say too little, as in `Node Exporter`, unless the second is a Redis id. */
 const LONG_ENOUGH = String.raw`(?=\w{10}|\w{7,9} \S{3}|\w+ (?:[\da-f]{8}|\S+ \S))`
 const ENDS_IN_MESSAGE = new RegExp(`${AFTER_PREFIX}${LONG_ENOUGH}(?:${BEGINNINGS.join('|')})$`)
 /** Only this much of a line's end is searched, because that pattern is slow. */

@@ -4,10 +4,11 @@ import { mayHaveMessage, parseEntry } from '../parsing/parse.ts'
 import { hasTime } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
 
-const BINARY_MATCH = /^(?:z?grep: .*: b|B)inary file (?:.* )?matches$/
+const BINARY_MATCH = /^(?:\S+(?: .*)?: b|B)inary file (?:.* )?matches(?: \(found .*\))?$/
 
 /** Whether grep says that it has left out a file's matches from there on. */
-export const isBinaryMatch = (line: string): boolean => line.endsWith('matches') && BINARY_MATCH.test(line)
+export const isBinaryMatch = (line: string): boolean =>
+  line.includes('inary file ') && BINARY_MATCH.test(line)
 
 const UNINDENTED = /^ ?(?!\{")\S/
 const JSON_LINE = /^\s*[{["]|":|","/

@@ -5,14 +5,14 @@ export const MONTH = `(?:${ENGLISH.join('|')})`
 
 /** The abbreviations in Dutch, French, German, Italian, Portuguese, Russian, Spanish and Swedish, and in English. */
 const ABBREVIATIONS = [
-  'jan janv ene gen янв',
-  'feb fev févr фев',
+  'jan janv jän ene gen янв',
+  'feb fev fév févr фев',
   'mar mars mär mrt мар',
   'apr abr avr avril апр',
   'may mag mai maj mei май мая',
   'jun juin giu июн',
   'jul juil lug июл',
-  'aug ago août авг',
+  'aug ago aoû août авг',
   'sep sept set сен',
   'oct okt ott out окт',
   'nov ноя',

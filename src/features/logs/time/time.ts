@@ -72,13 +72,16 @@ const DATES = [
   new RegExp(String.raw`(?<month>${MONTH}) {1,2}(?<day>\d\d?)(?:,? (?<year>\d{4}))? (?:@ )?$`),
 ]
 /** journalctl's date in any language. Other words can stand there too, so it counts only if it names a month. */
-const TRANSLATED_DATE = /(?<![\p{L}\d])(?<month>\p{L}{3,5}|\d\d?[月월])\.? {1,2}(?<day>\d\d?) $/u
-/** What is left of a date in another format: a short one at the start of a line, a whole one in numbers, or its end. */
+const TRANSLATED_DATE = /(?<![\p{L}\d])(?<month>\p{L}{3,5}|\d\d?[月월])\.? (?<day>\d\d) $/u
+/** Matches the text before a time if it seems to be a date in a format that is not read. */
 const LIKE_A_DATE = new RegExp(
   [
-    String.raw`(?:^|[:>] ?)(?:[\p{L}\p{M}]{2,10}\.? {1,2}\d\d?,?|\d\d? \p{L}{3}\.?|\d\d\.\d\d\.?) +$`,
-    String.raw`(?<![\d.])(?:20\d\d([-/.])\d\d?\1\d\d?|\d\d?([-/.])\d\d?\2(?:20\d\d))(?!\d)`,
-    String.raw`(?: 20\d\d(?:,| at| -)?|\d\p{Lo}) +$`,
+    // A day with its month, where a line begins or its label ends
+    String.raw`(?:^|[:>|] ?)(?:\p{L}\S{1,11}(?: \S{1,6})? \d\d,?|\d\d? \p{L}{3}\.?|\d\d\.\d\d\.?) +$`,
+    // A whole date in numbers, unless it is part of a file's or a container's name
+    String.raw`(?<![\w.-])(?:20\d\d([-/.])\d\d?\1\d\d?|\d\d?([-/.])\d\d?\2(?:20\d\d))(?![\d./]|.* \| )`,
+    // A year, or a day with its sign in Chinese, Japanese or Korean
+    String.raw`(?:(?: |\p{L}-)20\d\d(?:,| at| -)?|\d\p{Lo} ?\d\d?\p{Lo}) +$`,
   ].join('|'),
   'u',
 )
@@ -98,11 +101,13 @@ export const BARE_EPOCH = /(?<=:[MSCX] )\d{13}(?= )|^\d{10}\.\d{6}(?= )/
 export function findTime(written: string): LogTime | null {
   const text = written.replace(BARE_EPOCH, spellEpoch)
   let best: LogTime | null = null
+  let hasUnreadDate = false
   for (const match of text.matchAll(CLOCK)) {
     const time = timeAt(match, text.slice(Math.max(0, match.index - MAX_DATE_LENGTH), match.index))
     if (time !== null && (best === null || time.missing <= best.missing)) best = time
+    hasUnreadDate ||= time?.hasUnreadDate === true
   }
-  return best
+  return best && hasUnreadDate && lacks(best.missing, 'date') ? { ...best, hasUnreadDate } : best
 }
 
 function timeAt(
