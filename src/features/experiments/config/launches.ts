@@ -50,7 +50,7 @@ const SERVICE_SOURCE = /\.(?:configs|volumes)(?:\.source)?$/
 const FILE = /\w\.\w{3,}$/
 const CONFIG_FILE = /\.(?:conf|ya?ml|hcl|json)$/
 const DATA_FOLDER = /(?:data|logs?)$|^\/var\/lib\/|^\/(?:loki|tempo|alertmanager)$/
-const PATH_FLAG = /^(?:-v|--volume|source|src|--?config\S*)$/
+const PATH_FLAG = /^(?:-[dit]{0,3}v|--volume|--include|source|src|--?config\S*)$/
 
 /** Returns what a mount may supply. Of a folder, that is only the configuration that the command line names in it, if any. */
 function sourcesOf(mount: string, words: readonly string[]): string[] {
@@ -63,7 +63,9 @@ function sourcesOf(mount: string, words: readonly string[]): string[] {
       (CONFIG_FILE.test(word) || PATH_FLAG.test(words[index - 1] ?? '')),
   )
   if (named.length > 0) return named.map((path) => source + path.slice(target.length))
-  return DATA_FOLDER.test(target) ? [] : [source]
+  // The images of Redis and Valkey start in /data.
+  const relative = target === '/data' ? words.filter((word) => /^[\w.-]+\.conf$/.test(word)) : []
+  return DATA_FOLDER.test(target) ? relative.map((name) => `${source}/${name}`) : [source]
 }
 
 const wordsOf = (commandLine: string): string[] => commandLine.split(/\/?(?:[ =]|$)/)

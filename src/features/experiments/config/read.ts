@@ -178,7 +178,7 @@ export function readConfig(input: string, chosenId?: string): Config {
     ...findOperator(lines),
   )
   // The other errors say more about the same line.
-  if (errors.length === 0) errors.push(...findHidden(written, original))
+  if (errors.length === 0) errors.push(...findHidden(detected, written, original, input))
   // A variable may turn out not to matter: see `errorsFor`.
   if (errors.every(({ code }) => code === 'placeholder'))
     errors.push(

@@ -3,7 +3,7 @@ import type { System } from '../advisor/systems.ts'
 import { PASSES_MEMBERLIST } from './charts.ts'
 import { lineAt, PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
-import { type Container, containersIn, covers, textOf } from './launches.ts'
+import { type Command, type Container, commandsIn, containersIn, covers, textOf } from './launches.ts'
 import type { Written } from './precedence.ts'
 import type { ConfigError, Problems } from './problems.ts'
 import { findByName, isAkkaOrPekko, isEntryOf } from './syntaxes.ts'
@@ -153,27 +153,47 @@ export function findInclude(
   return line > 0 && isAffected ? [{ code: 'include', line }] : []
 }
 
-/** A file that could not be printed, or Consul's whole configuration in a variable. */
-const HIDDEN =
-  /^(?:cat|grep|head|tail): .*: Permission denied|CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$|\{\{)/
-/** A file in a Kubernetes Secret. Alertmanager's has no gossip settings. */
-const ENCODED_FILE = /^\s+(?!alertmanager)[\w.-]+\.(?:conf|ya?ml|hcl|json): ["']?[A-Za-z\d+/]{20,}=*["']?\s*$/
-const FLAGS_VARIABLE =
-  /(?:(?:redis|valkey)-server|alertmanager|loki|mimir|tempo) .{0,500}\$\{?(\w{0,50}(?:FLAGS|ARGS|OPTS|OPTIONS))\b/
+const DENIED = /^(?:cat|grep|head|tail): (\S+\.(?:conf|ya?ml|hcl|json)): Permission denied/
+/** A configuration file in a Kubernetes Secret. */
+const ENCODED_FILE =
+  /^\s+(?:config|consul|gossip|loki|mimir|tempo|redis|valkey|cassandra|application)[\w-]*\.(?:conf|ya?ml|hcl|json): ["']?[A-Za-z\d+/]{20,}=*["']?\s*$/
+const LOCAL_CONFIG = /CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$\{?|\{\{ ?)(\w+)/
+const FLAGS_VARIABLE = /\$\{?(\w{0,50}(?:FLAGS|ARGS|OPTS|OPTIONS))\b/
+/** By the systems' ids, the programs that take gossip settings as flags. */
+const PROGRAMS: Readonly<Record<string, RegExp>> = {
+  redis: /(?:redis|valkey)-server /,
+  alertmanager: /alertmanager /,
+  loki: /(?:loki|mimir) /,
+  tempo: /tempo /,
+}
 
 /** Finds a line that stands for settings which are not in the text. The weaker signs count only if it has none. */
-export function findHidden(written: readonly Written[], original: string): readonly ConfigError[] {
+export function findHidden(
+  systems: readonly System[],
+  written: readonly Written[],
+  original: string,
+  input: string,
+): readonly ConfigError[] {
   const code = withExpressions(original)
-  function hidesSettings(line: string): boolean {
-    if (HIDDEN.test(line)) return true
-    if (written.length > 0) return false
-    const [, name] = FLAGS_VARIABLE.exec(line) ?? []
+  const lines = code.split('\n')
+  const isUndefined = (name: string | undefined, line: number): boolean => {
+    const definition = new RegExp(String.raw`(?<![{$\w])${name}\b`)
+    return name !== undefined && !lines.some((text, index) => index !== line - 1 && definition.test(text))
+  }
+  function hidesSettings(text: string, index: number): boolean {
+    // The file may have been printed with sudo afterwards. Only the input still has the prompts.
+    const [, file] = DENIED.exec(text) ?? []
+    if (file) return !input.slice(input.lastIndexOf(`${file}: Permission`) + file.length).includes(file)
     return (
-      ENCODED_FILE.test(line) || (name !== undefined && !new RegExp(`(?<![{$])\\b${name}[=:]`).test(code))
+      isUndefined(LOCAL_CONFIG.exec(text)?.[1], index + 1) ||
+      (written.length === 0 && ENCODED_FILE.test(text))
     )
   }
-  const line = code.split('\n').findIndex(hidesSettings) + 1
-  return line > 0 ? [{ code: 'hidden', line }] : []
+  const hidesFlags = ({ text, line }: Command): boolean =>
+    systems.some(({ id }) => PROGRAMS[id]?.test(text)) && isUndefined(FLAGS_VARIABLE.exec(text)?.[1], line)
+  const line =
+    lines.findIndex(hidesSettings) + 1 || (written.length === 0 && commandsIn(code).find(hidesFlags)?.line)
+  return line ? [{ code: 'hidden', line }] : []
 }
 
 /** As in Compose, `docker run` and Kubernetes. */

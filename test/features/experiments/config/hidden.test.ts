@@ -21,6 +21,12 @@ test.each([
   ['consul', `${CONSUL}      CONSUL_LOCAL_CONFIG: '{"datacenter": "\${DC}"}'`],
   ['consul', `${CONSUL}      # CONSUL_LOCAL_CONFIG: \${CONFIG}`],
   ['redis', `ARGS="--appendonly yes"\n${REDIS} $ARGS`],
+  ['redis', `ENV ARGS "--appendonly yes"\nCMD ${REDIS} $ARGS`],
   ['redis', `${REDIS} --port $PORT`],
+  ['cassandra', 'cassandra -f &\nredis-server $ARGS'],
+  ['consul', `CONFIG='{"datacenter": "a"}'\ndocker run -e CONSUL_LOCAL_CONFIG="$CONFIG" hashicorp/consul`],
+  ['consul', 'data_dir = "/opt"\ncat: key.pem: Permission denied'],
+  ['consul', '$ cat a.hcl\ncat: a.hcl: Permission denied\n$ sudo cat a.hcl\ndata_dir = "/opt"'],
+  ['loki', `${SECRET}  key.json: ${btoa('{"type": "service_account"}')}`],
   ['redis', `${REDIS} $ARGS --cluster-node-timeout 9000`],
 ])('for %s, %j is read', (system, text) => expect(readConfig(text, system).errors).toEqual([]))
