@@ -67,8 +67,15 @@ test.each([
 test.each([
   'grep: /var/log/serf.log: binary file matches',
   'Binary file (standard input) matches',
+  'grep: a.log: Übereinstimmungen in Binärdatei',
+  'grep: a.log: 匹配到二进制文件',
   'a.log: binary file matches (found "\\0" byte around offset 9)',
 ])('a log that ends in %j is refused', async (note) => {
   const text = `${outage('Oct 30 14:00:00', 'Oct 30 15:00:00')}\n${note}\n`
   expect(await eventsIn(text)).toEqual({ code: 'binary-match', file: 'a.log', line: 3 })
+})
+
+test('another complaint of grep is no obstacle', async () => {
+  const text = `${outage('Oct 30 14:00:00', 'Oct 30 15:00:00')}\n\ngrep: /usr/bin: Is a directory`
+  expect(await eventsIn(text)).toHaveLength(2)
 })

@@ -5,10 +5,14 @@ import { hasTime } from './entries.ts'
 import { startsLogLine } from './envelope.ts'
 
 const BINARY_MATCH = /^(?:\S+(?: .*)?: b|B)inary file (?:.* )?matches(?: \(found .*\))?$/
+/** grep translates its notice. This matches the word for binary in the languages whose months are read. */
+const TRANSLATED_BINARY_MATCH = /[ :]bin[aäá]|двоичн|\u4e8c[\u8fdb\u9032]|바이너리/i
 
 /** Whether grep says that it has left out a file's matches from there on. */
 export const isBinaryMatch = (line: string): boolean =>
-  line.includes('inary file ') && BINARY_MATCH.test(line)
+  line.startsWith('grep: ')
+    ? TRANSLATED_BINARY_MATCH.test(line)
+    : line.includes('inary file ') && BINARY_MATCH.test(line)
 
 const UNINDENTED = /^ ?(?!\{")\S/
 const JSON_LINE = /^\s*[{["]|":|","/
