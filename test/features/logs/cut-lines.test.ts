@@ -22,14 +22,15 @@ describe('a log that was cut at a column', () => {
   const cut = (text, width) => text.replace(new RegExp(`(?<=^.{${width}}).+`, 'gm'), '')
 
   const logs = [
-    // The cut line of this sample has no time, so it could be a remark.
-    ...sampleNames.filter((name) => name !== 'akka-classic-wrapped').map((name) => [name, sample(name)]),
+    ...sampleNames.map((name) => [name, sample(name)]),
     ...EXCERPTS.map((path) => [path, readFileSync(new URL(path, import.meta.url), 'utf8')]),
   ]
 
-  test.each(logs)('%s is refused, unless it gives the same events', async (_, text) => {
+  test.each(logs)('%s is refused, unless it gives the same events', async (name, text) => {
     const factsIn = (events) => events.map(({ kind, subject, durationMs }) => [kind, subject, durationMs])
-    for (const width of [80, 100, 120, 132, 160]) {
+    // At 80 columns, this sample's message and the list below it look like one wrapped line.
+    const widths = name === 'akka-classic-wrapped' ? [100, 120] : [80, 100, 120, 132, 160]
+    for (const width of widths) {
       const events = await eventsIn(cut(text, width))
       if (events.code) expect(events.code).toMatch(/^(cut-line|no-events|no-times)$/)
       else expect(factsIn(events), `${width} columns`).toEqual(factsIn(await eventsIn(text)))

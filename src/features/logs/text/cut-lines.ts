@@ -10,19 +10,19 @@ import { type FileCheck, hasOpenQuote, hasOpenQuoteOrParenthesis } from './unrea
 const PAGER_MARK = /(?<!<[^<>]{0,80}|[-=])>$/
 /** The cut may come before the words by which a message is recognised. */
 const CUT_AFTER_LOGGER = /(?:serf|memberlist)[\w.]{0,8}:.{0,30}>$/
-/** `systemctl status` prints this if it has left out the middle of a line. */
-const SYSTEMD_HINT = 'Hint: Some lines were ellipsized'
 
-/** Whether a line bears the mark of a program that has cut off what may be a message about membership. */
+/** Whether `systemctl status` says that it has left out the middle of some lines. */
+export const isEllipsisHint = (line: string): boolean => line.startsWith('Hint: Some lines were ellipsized')
+
+/** Whether a pager has cut off a line that may be about membership. */
 export function isCutOff(line: string): boolean {
-  if (line.startsWith(SYSTEMD_HINT)) return true
   return line.endsWith('>') && PAGER_MARK.test(line) && (mayHaveMessage(line) || CUT_AFTER_LOGGER.test(line))
 }
 
 /** An optional start and free text could match anything, so they are no part of a template's wording. */
 const NO_WORDING = /^\(\?:.*?\)\?|\{(?:…|end)\}.*/g
-/** A list or a lookaround stands where a name begins. */
-const LAST_NAME = /(?:\{(?:members|links)\}|\(\?[=!<]).*/
+/** A list or a lookaround stands where a name begins, so the template is read only up to that name. */
+const FROM_LIST_OR_LOOKAROUND = /(?:\{(?:members|links)\}|\(\?[=!<]).*/
 /** Matches a template's syntax, and otherwise captures what stands for one character. */
 const TOKEN = /\(\?:|\{\d[\d,]*\}|[()|?*$]|(\\.|\[(?:\\.|[^\]])*\]|.)/g
 
@@ -32,7 +32,7 @@ const TOKEN = /\(\?:|\{\d[\d,]*\}|[()|?*$]|(\\.|\[(?:\\.|[^\]])*\]|.)/g
  */
 function beginningsOf(template: string): string {
   return template
-    .replace(LAST_NAME, '{name}')
+    .replace(FROM_LIST_OR_LOOKAROUND, '{name}')
     .replace(NO_WORDING, '')
     .replace(/\{\(\w+\)\}/g, '(?: \\({name}\\))?')
     .replace(/\{[a-z"]+\}/g, '[^\\s"]{0,300}')
@@ -97,7 +97,7 @@ function isLeftOpen({ text, below }: Line): boolean {
   return hasOpenQuoteOrParenthesis(text) || (depthOf(text) > 0 && !/[[,)] ?$/.test(text))
 }
 
-/** A whole line can look like this too. */
+/** These signs are weak, because a whole line can have them too. */
 function seemsUnfinished({ text }: Line): boolean {
   if (WITHOUT_ADDRESS.test(text) || hasOpenQuoteOrParenthesis(text)) return true
   // An arrow may be part of a message, but many other whole lines have one too.
@@ -122,8 +122,12 @@ function areCut(lines: readonly Line[]): boolean {
 /** These bound the work. In a file with more lines, a cut shows in the longest ones. */
 const [MAX_CUT_WIDTH, MAX_COMPARED, MAX_FIRST_LINES] = [1000, 200, 500]
 
-/** A remark or a command may be longer than the lines that were cut. A line of JSON may have lost its time. */
-const isLogged = (text: string): boolean => (hasTime(text) || startsLogLine(text)) && !isPreamble(text)
+/**
+ * Remarks and commands are left out, since they may be longer than the lines that were cut. A log line need not have a
+ * time: the cut can remove it from JSON, and Akka may log it on the line above.
+ */
+const isLogged = (text: string): boolean =>
+  (hasTime(text) || startsLogLine(text) || text.startsWith('Cluster Node [')) && !isPreamble(text)
 
 /** Recognises a line that breaks off a message, and a log whose longest lines were cut at one column. */
 export function createCutCheck(): FileCheck {

@@ -55,9 +55,9 @@ const HEADING_SHAPES = [
 export const isMarkedHeading = (text: string): boolean => /[:：]$|^(?:#{1,6} |[-=*]{3}|\*\*|==> )/.test(text)
 
 const PROSE = /^\p{L}[\p{L}\d ,.'`()!?/-]*$/u
-/** What programs print without a time: stack traces, lists of errors, Consul's banner, systemd's markers and bare numbers. */
+/** What programs print without a time: stack traces, lists of errors, Consul's banner, journalctl's markers and bare numbers. */
 const OUTPUT =
-  /^(?:at |\.{3} \d|\* |==> (?!.*<==$)|-- (?:Reboot|Boot|Logs|Journal) |Hint: )|\w(?:Exception|Error)\b|[Bb]acktrace:|^\P{L}*$/u
+  /^(?:at |\.{3} \d|\* |==> (?!.*<==$)|-- (?:Reboot|Boot|Logs|Journal) )|\w(?:Exception|Error)\b|[Bb]acktrace:|^\P{L}*$/u
 
 /** Whether the line is one that programs print without a time, other than a bare number. */
 export const isProgramOutput = (text: string): boolean => /\p{L}/u.test(text) && OUTPUT.test(text)

@@ -2,7 +2,7 @@
 import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { LogError, type LogLimits } from '../errors.ts'
 import { maskCredentials } from './credentials.ts'
-import { createCutCheck } from './cut-lines.ts'
+import { createCutCheck, isEllipsisHint } from './cut-lines.ts'
 import { isPadding, recordSplitterFor } from './json-records.ts'
 import { brokenStringIn, createMailCheck, isBinaryMatch } from './unreadable.ts'
 import { createLineJoiner } from './wrapped-lines.ts'
@@ -106,6 +106,7 @@ export async function readLines(
     for (const line of lines) {
       count++
       if (isBinaryMatch(line)) refuse('binary-match', count)
+      if (isEllipsisHint(line)) refuse('cut-line', count)
       mail.push(line)
       if (splitRecords) passOn(line, isPadding(line))
       else joiner.push(line)
