@@ -2,7 +2,7 @@
 import type { System } from '../advisor/systems.ts'
 import { PROMPT } from './clean.ts'
 import type { Entry } from './entries.ts'
-import { covers } from './launches.ts'
+import { CONFIG_EXTENSION, covers } from './launches.ts'
 import { grafanaOwnerOf } from './products.ts'
 import { isAkkaOrPekko } from './syntaxes.ts'
 
@@ -25,7 +25,7 @@ export function partsOf(input: string, systems: readonly System[], entries: read
   )
 }
 
-const FILE_NAME = String.raw`\S{1,200}\.(?:conf|ya?ml|hcl|json)\b`
+const FILE_NAME = String.raw`\S{1,200}${CONFIG_EXTENSION}\b`
 /** A quoted pattern, a variable, a redirection and the rest of a pipeline name no second file. */
 const NO_FILES = /'[^']*'|"[^"]*"|\$\{\w+\}|(?:\d?>|\|).*/g
 /** A wildcard in the last argument, a recursive search, or a second file. */

@@ -48,9 +48,11 @@ export const commandLineOf = (container: Container): string =>
 const POD_SOURCE = /\.volumes\.(?:.*\.)?(?:configMap\.name|secret\.name|secret\.secretName)$/
 const SERVICE_SOURCE = /\.(?:configs|volumes)(?:\.source)?$/
 const FILE = /\w\.\w{3,}$/
-const CONFIG_FILE = /\.(?:conf|ya?ml|hcl|json)$/
+export const CONFIG_EXTENSION = String.raw`\.(?:conf|ya?ml|hcl|json)`
+const CONFIG_FILE = new RegExp(`${CONFIG_EXTENSION}$`)
 const DATA_FOLDER = /(?:data|logs?)$|^\/var\/lib\/|^\/(?:loki|tempo|alertmanager)$/
-const PATH_FLAG = /^(?:-[dit]{0,3}v|--volume|--include|source|src|--?config\S*)$/
+/** These are followed by a path that may hold configuration. `source` and `src` are keys of Docker's `--mount`. */
+const PATH_FLAG = /^(?:-v|--volume|source|src|--?config\S*)$/
 
 /** Returns what a mount may supply. Of a folder, that is only the configuration that the command line names in it, if any. */
 function sourcesOf(mount: string, words: readonly string[]): string[] {

@@ -3,7 +3,15 @@ import type { System } from '../advisor/systems.ts'
 import { PASSES_MEMBERLIST } from './charts.ts'
 import { lineAt, PLACEHOLDER, withExpressions } from './clean.ts'
 import type { Entry } from './entries.ts'
-import { type Command, type Container, commandsIn, containersIn, covers, textOf } from './launches.ts'
+import {
+  CONFIG_EXTENSION,
+  type Command,
+  type Container,
+  commandsIn,
+  containersIn,
+  covers,
+  textOf,
+} from './launches.ts'
 import type { Written } from './precedence.ts'
 import type { ConfigError, Problems } from './problems.ts'
 import { findByName, isAkkaOrPekko, isEntryOf } from './syntaxes.ts'
@@ -153,10 +161,11 @@ export function findInclude(
   return line > 0 && isAffected ? [{ code: 'include', line }] : []
 }
 
-const DENIED = /^(?:cat|grep|head|tail): (\S+\.(?:conf|ya?ml|hcl|json)): Permission denied/
+const DENIED = new RegExp(String.raw`^(?:cat|grep|head|tail): (\S+${CONFIG_EXTENSION}): Permission denied`)
 /** A configuration file in a Kubernetes Secret. */
-const ENCODED_FILE =
-  /^\s+(?:config|consul|gossip|loki|mimir|tempo|redis|valkey|cassandra|application)[\w-]*\.(?:conf|ya?ml|hcl|json): ["']?[A-Za-z\d+/]{20,}=*["']?\s*$/
+const ENCODED_FILE = new RegExp(
+  String.raw`^\s+(?:config|consul|gossip|loki|mimir|tempo|redis|valkey|cassandra|application)[\w-]*${CONFIG_EXTENSION}: ["']?[A-Za-z\d+/]{20,}=*["']?\s*$`,
+)
 const LOCAL_CONFIG = /CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$\{?|\{\{ ?)(\w+)/
 const FLAGS_VARIABLE = /\$\{?(\w{0,50}(?:FLAGS|ARGS|OPTS|OPTIONS))\b/
 /** By the systems' ids, the programs that take gossip settings as flags. */
@@ -167,7 +176,7 @@ const PROGRAMS: Readonly<Record<string, RegExp>> = {
   tempo: /tempo /,
 }
 
-/** Finds a line that stands for settings which are not in the text. The weaker signs count only if it has none. */
+/** Finds a line that stands for settings which are not in the text. A Secret or a variable of flags counts only if the text shows no setting. */
 export function findHidden(
   systems: readonly System[],
   written: readonly Written[],

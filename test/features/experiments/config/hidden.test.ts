@@ -17,6 +17,10 @@ test.each([
   expect(readConfig(text, system).errors).toEqual([{ code: 'hidden', line: text.split('\n').length }])
 })
 
+test('a variable on a later line of a command is refused at the command', () => {
+  expect(readConfig(`${REDIS} \\\n  $EXTRA_FLAGS`).errors).toEqual([{ code: 'hidden', line: 1 }])
+})
+
 test.each([
   ['consul', `${CONSUL}      CONSUL_LOCAL_CONFIG: '{"datacenter": "\${DC}"}'`],
   ['consul', `${CONSUL}      # CONSUL_LOCAL_CONFIG: \${CONFIG}`],

@@ -178,6 +178,20 @@ describe('Compose', () => {
     expect(outcome(`${file}==> compose.yml <==\n${services}`)).toBe(expected)
   })
 
+  test('Redis finds a relative file in the folder that is mounted at /data', () => {
+    const node = (name, file, volume) =>
+      service(
+        name,
+        `hostname: ${name}`,
+        `command: redis-server ${file} --cluster-enabled yes`,
+        `volumes: ["${volume}"]`,
+      )
+    const withSecond = (volume) =>
+      `==> conf/r.conf <==\ncluster-node-timeout 9000\n==> compose.yml <==\n${compose(node('a', '/r.conf', './conf/r.conf:/r.conf'), node('b', 'r.conf', volume))}`
+    expect(outcome(withSecond('./conf:/data'))).toBe('9000')
+    expect(outcome(withSecond('./other:/data'))).toBe('some-nodes: hostname: b')
+  })
+
   test('a file that all may read supplies what a flag does not', () => {
     const services = compose(
       service('a', `command: redis-server /a.conf ${TIMEOUT}`),

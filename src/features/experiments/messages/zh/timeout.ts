@@ -78,7 +78,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
           '无论 spec.config 如何设置，此 Operator 都会自行设定 cluster-node-timeout。请改为提供 CONFIG GET cluster-node-timeout 的输出。',
         template: '模板可能在此处写入 Gossip 设置。请提供模板生成的文件，或把此行替换为实际使用的设置。',
         'variable-block': '这个配置块取自变量。请写出实际使用的设置。',
-        hidden: '此行所指的设置没有出现在文本中。请提供这些设置；如果其中没有与 gossip 有关的，请删除此行。',
+        hidden: '此行所指的设置没有出现在文本中。请提供这些设置；如果其中没有与 Gossip 有关的，请删除此行。',
         'loki-or-tempo':
           '此设置可能属于 Loki，也可能属于 Tempo，而两者的默认值不同。请只提供其中一个的配置。',
         'unnamed-memberlist':
