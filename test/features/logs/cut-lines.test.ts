@@ -139,6 +139,11 @@ describe('a single line', () => {
     expect(await eventsIn([FAILED, at(message)].join('\n'))).toBeInstanceOf(Array),
   )
 
+  test('that opens a list is refused if the list is missing', async () => {
+    const opening = at('Cluster Node [akka://s@a:1] - Marking node(s) as UNREACHABLE [')
+    expect(await eventsIn([FAILED, opening, FAILED].join('\n'))).toMatchObject({ code: 'cut-line', line: 2 })
+  })
+
   test('is refused late in a long log too', async () => {
     const log = `${FAILED}\n`.repeat(3000) + at(`* Marking node ${ID}`)
     expect(await eventsIn(log)).toMatchObject({ code: 'cut-line', line: 3001 })

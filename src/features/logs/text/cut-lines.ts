@@ -135,14 +135,18 @@ export function createCutCheck(): FileCheck {
   const first: Line[] = []
   let longest: Line[] = []
   let above: Line | undefined
+  let previous = ''
   return {
     push(text) {
       if (above && text.trim() !== '' && !hasTime(text) && !isPreamble(text)) above.below = text.trimStart()
       above = undefined
       count++
+      // In a reversed log, the items of Akka's list stand above its opening bracket.
+      const hasListAbove = text.endsWith('[') && previous.includes('://') && !hasTime(previous)
+      previous = text
       const isFirst = count <= MAX_FIRST_LINES
       const isLongest = text.length > width || (text.length === width && longest.length < MAX_COMPARED)
-      if (!(isFirst || isLongest) || !isLogged(text)) return
+      if (!(isFirst || isLongest) || hasListAbove || !isLogged(text)) return
       if (text.length > width) [width, longest] = [text.length, []]
       if (text.length > MAX_CUT_WIDTH) return
       above = { text, number: count }
