@@ -26,13 +26,18 @@ const ANIMATED = [
 /** Without a GPU, animation takes about a third of a test's CPU. So the other tests animate only at night. */
 const reducedMotion = IS_NIGHTLY ? 'no-preference' : 'reduce'
 
-const shared = { launchOptions: headlessShell, sharesContext: true }
+/** See test/browser/shard-limit.ts. The tests of the workers lift this limit, and so does the nightly run. */
+const maxShards = IS_NIGHTLY ? null : 2
+
+const shared = { launchOptions: headlessShell, sharesContext: true, maxShards }
 
 // `npm test` runs the tests tagged @smoke; `npm run test:full` runs all.
-export default defineConfig<{ sharesContext: boolean }>({
+export default defineConfig<{ sharesContext: boolean; maxShards: number | null }>({
   testDir: 'test/browser',
   testMatch: '**/*.test.ts',
   reporter: 'list',
+  // Node strips types much faster than Playwright's Babel does.
+  build: { external: ['**/src/**/*.ts'] },
   // A test often waits for the page to play, so two at a time fill two cores.
   workers: 2,
   // A test that passes on its second try has found a bug.

@@ -9,51 +9,55 @@ const bars = (page: Page, title: string) =>
 const names = (page: Page) => page.locator('.answer-bars > div').last().locator('dt')
 const answer = (page: Page) => page.locator('.comparison-answer')
 
-test('a run is shown beside a comparison run that differs in one thing, and both share a cursor', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await openPage(page)
-  await call(page, 'step', 4)
-  const digest = await call(page, 'digest')
-  await page.getByTitle('Change settings').click()
-  await page.getByLabel('Timeout (T_fail)').first().fill('1')
-  await button(page, 'Compare with this changed').click()
-  const otherSide = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' })
-  await expect(otherSide.locator('.graph-node')).toHaveCount(12)
-  await expect(page.locator('.compare-divergence')).toHaveText('The two runs are identical so far.')
-  // An action on the run also applies to the comparison run.
-  await call(page, 'act', { kind: 'kill', node: 4 })
-  await call(page, 'step', 12)
-  const killed = page.getByRole('button', { name: /^n4, killed/ })
-  await expect(killed).toHaveCount(2)
-  await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
-  await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; of the others, (?!.*alive)/)
-  await expect(page.locator('.compare-divergence')).toContainText(
-    /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
-  )
-  await expect(names(page)).toHaveText([/^Timeout 5\ss$/, /^Timeout 1\ss$/])
-  await expect(bars(page, 'Time until')).toHaveText(['not yet', /^0\.8\ss$/])
-  await expect(bars(page, 'False positives')).toHaveText(['0', /^[1-9]\d+$/])
-  await page.getByText('Other figures').click()
-  await expect(cells(page, 'Messages per node')).toHaveText(['4', '4'])
-  expect(await violations(page)).toEqual([])
-  // Selecting a node in one selects it in both.
-  await killed.last().press('Enter')
-  await expect(killed.first()).toHaveAttribute('aria-pressed', 'true')
+test.describe(() => {
+  test.use({ maxShards: null })
 
-  // Both are in the link.
-  const other = await page.context().newPage()
-  await openPage(other, await call(page, 'link'))
-  await expect(other.getByRole('region', { name: 'Timeout (T_fail): 1 s' })).toBeVisible()
-  await expect(other.getByRole('button', { name: /^n4, killed/ })).toHaveCount(2)
-  await other.close()
+  test('a run is shown beside a comparison run that differs in one thing, and both share a cursor', async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
+    await openPage(page)
+    await call(page, 'step', 4)
+    const digest = await call(page, 'digest')
+    await page.getByTitle('Change settings').click()
+    await page.getByLabel('Timeout (T_fail)').first().fill('1')
+    await button(page, 'Compare with this changed').click()
+    const otherSide = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' })
+    await expect(otherSide.locator('.graph-node')).toHaveCount(12)
+    await expect(page.locator('.compare-divergence')).toHaveText('The two runs are identical so far.')
+    // An action on the run also applies to the comparison run.
+    await call(page, 'act', { kind: 'kill', node: 4 })
+    await call(page, 'step', 12)
+    const killed = page.getByRole('button', { name: /^n4, killed/ })
+    await expect(killed).toHaveCount(2)
+    await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
+    await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; of the others, (?!.*alive)/)
+    await expect(page.locator('.compare-divergence')).toContainText(
+      /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
+    )
+    await expect(names(page)).toHaveText([/^Timeout 5\ss$/, /^Timeout 1\ss$/])
+    await expect(bars(page, 'Time until')).toHaveText(['not yet', /^0\.8\ss$/])
+    await expect(bars(page, 'False positives')).toHaveText(['0', /^[1-9]\d+$/])
+    await page.getByText('Other figures').click()
+    await expect(cells(page, 'Messages per node')).toHaveText(['4', '4'])
+    expect(await violations(page)).toEqual([])
+    // Selecting a node in one selects it in both.
+    await killed.last().press('Enter')
+    await expect(killed.first()).toHaveAttribute('aria-pressed', 'true')
 
-  await page.getByRole('button', { name: 'Stop comparing' }).click()
-  await expect(otherSide).toHaveCount(0)
-  await expect.poll(() => page.workers().length).toBe(12)
-  await call(page, 'seek', 40)
-  expect(await call(page, 'digest')).toBe(digest)
+    // Both are in the link.
+    const other = await page.context().newPage()
+    await openPage(other, await call(page, 'link'))
+    await expect(other.getByRole('region', { name: 'Timeout (T_fail): 1 s' })).toBeVisible()
+    await expect(other.getByRole('button', { name: /^n4, killed/ })).toHaveCount(2)
+    await other.close()
+
+    await page.getByRole('button', { name: 'Stop comparing' }).click()
+    await expect(otherSide).toHaveCount(0)
+    await expect.poll(() => page.workers().length).toBe(12)
+    await call(page, 'seek', 40)
+    expect(await call(page, 'digest')).toBe(digest)
+  })
 })
 
 test('a suggestion starts a comparison, the view tabs apply to both runs, and rates are comparable', async ({

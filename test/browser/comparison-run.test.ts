@@ -1,6 +1,8 @@
 import { simulate } from '../../src/index.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 const divergence = (page: Page) => page.locator('.compare-divergence')
 
 test('a script shows two clusters side by side, and each runs as it would alone', async ({ page }) => {

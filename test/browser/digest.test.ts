@@ -12,6 +12,8 @@ import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 import { IS_NIGHTLY, share } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 // Node runs hundreds of such scenarios through the same worker code (test/invariants). These check real workers.
 const SCENARIOS = share(20, 4)
 const ACTED = share(8, 3)

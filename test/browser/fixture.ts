@@ -1,7 +1,7 @@
 import { type ConsoleMessage, expect, type Page, test as plain, type WebError } from '@playwright/test'
 import type { Playground } from '../../src/app/api/api.ts'
 import { some } from '../support/some.ts'
-import { test as base } from './shared-context.ts'
+import { test as base } from './shard-limit.ts'
 
 declare global {
   interface Window {

@@ -7,6 +7,8 @@ import { IS_NIGHTLY } from '../support/sample.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 const code = { text: QUICK_STORM }
 const noticeOf = (page: Page) => page.getByRole('alert').filter({ hasText: 'Messages are multiplying' })
 

@@ -34,6 +34,7 @@ const MORE_ROUNDS = 10
 test.describe.configure({ timeout: 120_000 + MAX_EVENTS * 350 })
 // Report a missing control promptly, rather than when the whole test times out.
 test.use({ hasTouch: true, actionTimeout: 60_000 })
+test.use({ maxShards: null })
 
 const REFUSAL = 'replaying a real cluster’s logs'
 

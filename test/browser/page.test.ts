@@ -3,6 +3,8 @@ import { switchToChinese } from './controls.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 
+test.use({ maxShards: null })
+
 const nodeButton = (page: Page, node: number) => page.locator('.graph-node').nth(node)
 const position = (page: Page) => page.locator('.position')
 

@@ -2,6 +2,8 @@
 import { setSpeed } from './controls.ts'
 import { expect, openPage, type Page, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 /** Holds back the calls of the engine whose method matches, and returns a function that sends them. */
 async function holdCalls(page: Page, methods: RegExp): Promise<() => Promise<void>> {
   const release = await page.evaluateHandle((pattern) => {

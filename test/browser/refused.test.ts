@@ -2,6 +2,8 @@ import type { Page } from '@playwright/test'
 import { switchToChinese } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 /** Returns a command's error message, or an empty string if it succeeds. */
 const rejection = (page: Page, command: string, ...args: unknown[]): Promise<string> =>
   page.evaluate(

@@ -9,32 +9,26 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
  */
 const FUZZ_RUNS = share(6, 2)
 
-/** Makes every cluster on the page use this many workers, or one per node if there are fewer nodes. */
-async function runIn(page: Page, shards: number): Promise<void> {
-  await page.addInitScript((most) => {
-    const { postMessage } = Worker.prototype
-    Worker.prototype.postMessage = function post(message, ...rest: unknown[]) {
-      if (message.method === 'begin') message.args[2] = Math.min(most, message.args[0].nodes)
-      Reflect.apply(postMessage, this, [message, ...rest])
-    }
-  }, shards)
-}
+test.use({ maxShards: null })
 
 for (const shards of [1, 3, ...atNight([2, 4])])
-  test(`${FUZZ_RUNS} fuzzed scenarios give the same digest in ${shards} real workers and on one thread`, async ({
-    page,
-  }) => {
-    test.setTimeout(300_000)
-    await runIn(page, shards)
-    await openPage(page)
-    await expect.poll(() => page.workers().length, 'the coordinator and its shards').toBe(1 + shards)
-    for (let number = 0; number < FUZZ_RUNS; number++) {
-      const { scenario, rounds } = generateFuzzCase(100 + shards, number, WORKER_REGISTRY)
-      await call(page, 'load', scenario)
-      await call(page, 'step', rounds)
-      const expected = digestOf(play(scenario, rounds))
-      expect(await call(page, 'digest'), JSON.stringify({ number, rounds, scenario })).toBe(expected)
-    }
+  test.describe(() => {
+    test.use({ maxShards: shards })
+
+    test(`${FUZZ_RUNS} fuzzed scenarios give the same digest in ${shards} real workers and on one thread`, async ({
+      page,
+    }) => {
+      test.setTimeout(300_000)
+      await openPage(page)
+      await expect.poll(() => page.workers().length, 'the coordinator and its shards').toBe(1 + shards)
+      for (let number = 0; number < FUZZ_RUNS; number++) {
+        const { scenario, rounds } = generateFuzzCase(100 + shards, number, WORKER_REGISTRY)
+        await call(page, 'load', scenario)
+        await call(page, 'step', rounds)
+        const expected = digestOf(play(scenario, rounds))
+        expect(await call(page, 'digest'), JSON.stringify({ number, rounds, scenario })).toBe(expected)
+      }
+    })
   })
 
 /** Crashes the named worker with an uncaught exception. */

@@ -3,6 +3,8 @@
 import { atNight } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 /** Long enough that nobody is suspected by mistake, and that the test ends before the killed node is. */
 const PARAMS = { exchange: 'push-pull', fanout: 2, tFailMs: 60_000 }
 const SLOW = { timeout: 90_000 }

@@ -4,6 +4,8 @@ import { readFragment } from '../../src/session/share/link.ts'
 import { PAGE_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 const SCENARIO = {
   nodes: 5,
   params: { exchange: 'push-pull', tFailMs: 2000 },
