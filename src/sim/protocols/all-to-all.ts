@@ -32,6 +32,7 @@ import {
   startHeartbeats,
   sweepCounters,
 } from './parts/counters.ts'
+import { membersWhere } from './parts/members-where.ts'
 
 const BEAT = 0
 const FAREWELL = 1
@@ -88,6 +89,6 @@ function beginRound(state: HeartbeatState, env: Env): Outgoing[] {
 
 function toOthers(state: HeartbeatState, kind: number, env: Env): Outgoing[] {
   const body = singleCounterList(env.self, state)
-  const others = [...state.stamps.keys()].filter((member) => member !== env.self)
+  const others = membersWhere(state.stamps.length, (member) => member !== env.self)
   return others.map((to) => ({ to, kind, body, bytes: BEAT_BYTES }))
 }

@@ -35,6 +35,7 @@ import type { Declaration, Message, Outgoing, Preset, Protocol } from '../core/p
 import { stampEntries } from '../core/records/round-details.ts'
 import { err, ok } from '../core/result.ts'
 import { maxAcceptedStamp } from './parts/max-skew.ts'
+import { membersWhere } from './parts/members-where.ts'
 import { pickPartners } from './parts/partners.ts'
 import { type Arrivals, clearIntervals, mayConvict, phiAt, recordArrival } from './phi/arrivals.ts'
 import { countMessage, digestReply, digestsFor, pickContacts, replyAck } from './phi/gossiper.ts'
@@ -339,7 +340,7 @@ function pickPlainContacts(state: PhiState, env: PhiEnv): readonly number[] {
 
 /** Sometimes picks a failed member, more often the more there are, so that a partition can heal. */
 function pickFailed({ beliefs }: PhiState, env: PhiEnv): readonly number[] {
-  const failed = [...beliefs.keys()].filter((member) => beliefs[member] === STALE)
+  const failed = membersWhere(beliefs.length, (member) => beliefs[member] === STALE)
   const live = beliefs.reduce((sum, belief) => sum + (belief === LIVE ? 1 : 0), 0)
   return env.rng('gone').below(live + 1) < failed.length ? pickSome(failed, 1, env.rng('which')) : []
 }

@@ -39,6 +39,7 @@ import {
   startHeartbeats,
 } from './parts/counters.ts'
 import { maxAcceptedStamp } from './parts/max-skew.ts'
+import { membersWhere } from './parts/members-where.ts'
 
 /** `heardMs` is when each member last said hello or came back. */
 export interface RingState extends HeartbeatState {
@@ -286,7 +287,7 @@ function handleHeartbeat(
 
 /** Answers a hello with the list of dead members. */
 function sendDeadList(state: RingState, to: number): Outgoing[] {
-  const dead = [...state.beliefs.keys()].filter((member) => state.beliefs[member] === DEAD)
+  const dead = membersWhere(state.beliefs.length, (member) => state.beliefs[member] === DEAD)
   return dead.length === 0 ? [] : [messageAbout(to, GONE, dead, state)]
 }
 
@@ -297,7 +298,7 @@ function announce(state: RingState, kind: number, member: number, env: Env): Out
 }
 
 function toEveryone(state: RingState, kind: number, about: number, env: Env): Outgoing[] {
-  const others = [...state.beliefs.keys()].filter((to) => to !== env.self)
+  const others = membersWhere(state.beliefs.length, (to) => to !== env.self)
   return others.map((to) => messageAbout(to, kind, [about], state))
 }
 

@@ -11,6 +11,7 @@
 import { pickSome } from '../../core/math/rng.ts'
 import { ABSENT, LIVE } from '../../core/members/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
+import { membersWhere } from '../parts/members-where.ts'
 import { countIn, listFor, REPLY, REPLY_ACK, REQUEST } from './messages.ts'
 import { isRemoved, type PhiEnv, type PhiState } from './state.ts'
 
@@ -28,7 +29,7 @@ const HEADER_BYTES = 8
 export function pickContacts(state: PhiState, env: PhiEnv): number[] {
   const { stamps, beliefs } = state
   const { form, fanout } = env.params
-  const known = [...stamps.keys()].filter((member) => member !== env.self && stamps[member] !== ABSENT)
+  const known = membersWhere(stamps.length, (member) => member !== env.self && stamps[member] !== ABSENT)
   const live = known.filter((member) => beliefs[member] === LIVE)
   const failed = known.filter((member) => beliefs[member] !== LIVE)
   const seeds = env.seeds.filter((seed) => form !== 'cassandra' || !isRemoved(state, seed))

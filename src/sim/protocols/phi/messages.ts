@@ -2,8 +2,10 @@
  * The φ accrual protocol's messages. Bodies are arrays by member index: all counters, the sender's own, or
  * tombstones.
  */
+
 import { ABSENT } from '../../core/members/belief.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
+import { membersWhere } from '../parts/members-where.ts'
 import { isShared, type PhiEnv, type PhiState } from './state.ts'
 
 export const LIST = 0
@@ -58,7 +60,7 @@ export function ownCounterFor(to: number, kind: number, { stamps }: PhiState, { 
 export function directHeartbeats(state: PhiState, env: PhiEnv): Outgoing[] {
   const { stamps } = state
   const beat = ownCounterFor(env.self, BEAT, state, env)
-  const known = [...stamps.keys()].filter((member) => member !== env.self && stamps[member] !== ABSENT)
+  const known = membersWhere(stamps.length, (member) => member !== env.self && stamps[member] !== ABSENT)
   return known.map((to) => ({ ...beat, to }))
 }
 

@@ -18,6 +18,7 @@ import { ABSENT, LIVE, STALE, UNKNOWN } from '../../core/members/belief.ts'
 import { gossipCandidates } from '../../core/network/candidates.ts'
 import type { Message, Outgoing } from '../../core/protocol.ts'
 import { maxAcceptedStamp } from '../parts/max-skew.ts'
+import { membersWhere } from '../parts/members-where.ts'
 import { pickPartners } from '../parts/partners.ts'
 import { type Arrivals, emptyArrivals, phiAt, recordArrival } from './arrivals.ts'
 import {
@@ -133,7 +134,7 @@ function updateMonitored(
   unreachable: readonly number[],
   env: PhiEnv,
 ): number[] {
-  const known = [...state.stamps.keys()].filter((member) => state.stamps[member] !== ABSENT)
+  const known = membersWhere(state.stamps.length, (member) => state.stamps[member] !== ABSENT)
   const onRing = ringReceivers(
     env.self,
     known,

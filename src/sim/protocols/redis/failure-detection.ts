@@ -6,6 +6,7 @@
 import { pickSome } from '../../core/math/rng.ts'
 import { ABSENT, DEAD, LIVE, SUSPECT } from '../../core/members/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
+import { membersWhere } from '../parts/members-where.ts'
 import { failBroadcast, heartbeatMessage, MEET, PING } from './messages.ts'
 import {
   CALLED,
@@ -33,7 +34,7 @@ export function cronTicks({ params }: RedisEnv): number {
  * Pings members that have been silent for half the timeout, and flags PFAIL those whose ping has timed out.
  */
 export function clusterCron(state: RedisState, env: RedisEnv): Outgoing[] {
-  const met = [...state.met.keys()].filter((member) => state.met[member] !== 0)
+  const met = membersWhere(state.met.length, (member) => state.met[member] !== 0)
   return met.flatMap((member) => checkLink(state, member, env))
 }
 

@@ -1,4 +1,5 @@
 /** The parameters and node state of Redis Cluster, and the operations that add and forget members. */
+
 import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../core/members/belief.ts'
 import {
   LATENCY_MAX_TICKS,
@@ -8,6 +9,7 @@ import {
 } from '../../core/parameters/cluster-parameters.ts'
 import { choice, number, type Params, valueIn } from '../../core/parameters/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
+import { membersWhere } from '../parts/members-where.ts'
 
 export const REDIS_PARAMETERS = [
   // cluster-node-timeout in redis.conf.
@@ -131,7 +133,7 @@ export function isServing({ stamps }: Pick<RedisState, 'stamps'>, member: number
 
 /** Returns the other listed members, in index order. */
 export function listedPeers(state: RedisState, self: number): number[] {
-  return [...state.beliefs.keys()].filter((member) => member !== self && isListed(state, member))
+  return membersWhere(state.beliefs.length, (member) => member !== self && isListed(state, member))
 }
 
 // CLUSTER FORGET (clusterDelNode and the blacklist) removes a member from one node's list and ignores gossip
