@@ -28,9 +28,11 @@ async function expectSameAtEveryWidth(text, step = 1) {
   const clean = await eventsIn(text)
   expect(clean.length).toBeGreaterThan(0)
   let [copies, undecided] = [0, 0]
+  // Many widths and wrappers give the same text.
+  const read = new Map()
   for (const wrapper of Object.keys(WRAPPERS))
     for (let width = 40; width <= 200; width += step, copies++) {
-      const events = await eventsIn(wrap(text, wrapper, width))
+      const events = await read.getOrInsertComputed(wrap(text, wrapper, width), eventsIn)
       // A single break in a name cannot be told from a remark, nor Cassandra's `>` from a pager's.
       if (events.code === 'wrapped-line') undecided++
       else if (events.code !== 'cut-line') expect(events, `${wrapper}, ${width} columns`).toEqual(clean)

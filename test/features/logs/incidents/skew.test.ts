@@ -1,4 +1,5 @@
 /** Gives the hosts of the known incidents wrong clocks, and counts how often the number of outages is wrong. */
+import { hash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { outagesOf } from '../../../../src/features/logs/findings/outages.ts'
@@ -57,14 +58,18 @@ slowTest(
       ...simulatedIncidents(CAUSES),
       ...simulatedIncidents(CONSECUTIVE),
     ]
+    // Many trials shift no clock, and so need not be read again.
+    const counts = new Map()
+    const countOnce = (logs) =>
+      counts.getOrInsertComputed(hash('sha1', JSON.stringify(logs)), () => countIn(logs))
     const rows = []
     for (const [hosts, seconds] of ROWS) {
       const results = []
       for (const { logs } of incidents) {
-        const truth = await countIn(logs)
+        const truth = await countOnce(logs)
         for (let trial = 0; trial < TRIALS; trial++) {
           const odd = hosts === 'One host' ? Math.floor(random() * Object.keys(logs).length) : undefined
-          const { count, isAsked, inversions } = await countIn(
+          const { count, isAsked, inversions } = await countOnce(
             withSkew(logs, (host) => ((odd ?? host) === host ? Math.round((2 * random() - 1) * seconds) : 0)),
           )
           results.push({ isAsked, isWrong: count !== truth.count, inversions })
