@@ -8,7 +8,7 @@ import { ORIGINAL_ENTRY } from '../../src/session/original-system.ts'
 import { isFailed } from '../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
-import { IS_FULL, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, IS_NIGHTLY, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { hear, play } from '../support/play.ts'
 import { drawSequence } from '../support/sequences.ts'
 import { menuFaults, type OpenedCluster, openCluster, settle, withActions } from '../support/settling.ts'
@@ -81,7 +81,9 @@ describe.each(CLUSTERS)('$entry with $nodes nodes', ({ entry, nodes }) => {
 
   // Node 0 is a seed, and the central monitor.
   const faulty = nodes === 5 ? someOf([3, 0], 1) : [3]
-  test.each(faulty.flatMap((node) => FAULT_ROUNDS.map((rounds) => [node, rounds])))(
+  // The long faults take minutes with 64 nodes, and the smaller clusters have the same ones.
+  const durations = nodes < 64 || IS_NIGHTLY ? FAULT_ROUNDS : FAULT_ROUNDS.slice(0, 1)
+  test.each(faulty.flatMap((node) => durations.map((rounds) => [node, rounds])))(
     'settles after each fault at n%i that lasts %i rounds',
     (node, rounds) => {
       const faults = menuFaults(cluster, node, rounds).filter(

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { readLogs } from '../../../src/features/logs/read.ts'
 import { createLineJoiner } from '../../../src/features/logs/text/wrapped-lines.ts'
-import { slowTest } from '../../support/cases.ts'
+import { nightly } from '../../support/cases.ts'
 import { textFile } from '../../support/text-file.ts'
 import { eventsIn, sample, sampleNames } from './support.ts'
 
@@ -111,7 +111,7 @@ const HARD_CASES = [
 describe('at any width', () => {
   test.each(sampleNames)('%s gives the same events', (name) => expectSameAtEveryWidth(sample(name), 7))
 
-  slowTest.each([
+  nightly.each([
     ...sampleNames.map((name) => [name, sample(name)]),
     ...HARD_CASES.map((path) => [path, input(path)]),
   ])('%s gives the same events at every width', (_, text) => expectSameAtEveryWidth(text))
