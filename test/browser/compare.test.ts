@@ -1,6 +1,10 @@
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
+import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { setSpeed, showView, startComparing } from './controls.ts'
 import { call, expect, loadTwelveNodes, openPage, type Page, test } from './fixture.ts'
+
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const cells = (page: Page, label: string) => page.getByRole('row', { name: label }).getByRole('cell')
@@ -104,8 +108,7 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
 })
 
 test('clusters of up to 256 nodes can be compared, and larger ones say why not', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 256 })
+  await openPage(page, linkTo({ nodes: 256 }))
   await call(page, 'step', 1)
   expect(await call(page, 'twin', { nodes: 256 })).toMatchObject({
     digest: await call(page, 'digest'),
@@ -121,8 +124,8 @@ test('clusters of up to 256 nodes can be compared, and larger ones say why not',
 
 for (const [mode, viewport] of [
   ['on a small laptop', { width: 1366, height: 650 }],
-  ['on a laptop', { width: 1536, height: 730 }],
   ['on a phone', { width: 390, height: 664 }],
+  ...atNight([['on a laptop', { width: 1536, height: 730 }]]),
 ] as const)
   test(`a question starts a race, whose panel is in view and holds still ${mode}`, async ({ page }) => {
     await page.setViewportSize(viewport)
@@ -200,6 +203,7 @@ for (const width of [1366, 390])
   test(`the relay question shows what gossip saves, without scrolling, at ${width} px`, async ({ page }) => {
     await openPage(page)
     await call(page, 'step', 40)
+    await setSpeed(page, 8)
     await startComparing(page)
     await page.setViewportSize({ width, height: 650 })
     await page.getByText('Change something else').scrollIntoViewIfNeeded()
@@ -212,8 +216,7 @@ for (const width of [1366, 390])
   })
 
 test('many runs keep the question and the answer, and say which faults they leave out', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 5 })
+  await openPage(page, linkTo({ nodes: 5 }))
   await call(page, 'act', { kind: 'freeze', node: 4, at: 10, forTicks: 5 })
   await startComparing(page)
   await button(page, /^How much faster does a higher fanout/).click()

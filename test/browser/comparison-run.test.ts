@@ -72,7 +72,14 @@ test('runs with different settings are compared, and an action can apply to only
   await page.keyboard.press('Control+z')
   await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(0)
   await page.getByRole('button', { name: 'Another question' }).click()
-  await page.getByLabel('Break both').uncheck()
+  const breakBoth = page.getByLabel('Break both')
+  const click = (box) => {
+    box.click()
+    return box.checked
+  }
+  for (const isChecked of [false, true])
+    expect(await breakBoth.evaluate(click), 'it changes without waiting for a frame').toBe(isChecked)
+  await breakBoth.uncheck()
   await page.getByRole('button', { name: 'Back to the comparison' }).click()
   await killInOther()
   await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(1)
@@ -86,18 +93,6 @@ test('runs with different settings are compared, and an action can apply to only
     .getByRole('button', { name: 'Restart' })
     .click()
   await expect(other.getByRole('button', { name: /^n5, (?!killed)/ })).toBeVisible()
-})
-
-test('Break both shows its new state at once, without waiting for a frame', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'twin', { seed: 8 })
-  await page.getByRole('button', { name: 'Another question' }).click()
-  const click = (box) => {
-    box.click()
-    return box.checked
-  }
-  expect(await page.getByLabel('Break both').evaluate(click)).toBe(false)
-  expect(await page.getByLabel('Break both').evaluate(click)).toBe(true)
 })
 
 test('a comparison over many seeds takes one click', async ({ page }) => {

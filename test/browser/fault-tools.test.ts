@@ -1,6 +1,11 @@
 /** Split, Heal and the other faults are within reach, and their controls leave the nodes in sight. */
+
 import { readLink } from '../../src/session/share/link.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
+import { atNight } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const actionsOf = async (page: Page) => readLink(await call(page, 'link')).value.scenario.actions
@@ -18,8 +23,8 @@ async function splitAndHeal(page: Page): Promise<void> {
 }
 
 test('Split divides the running nodes, not the dead from the living', async ({ page }) => {
-  await openPage(page)
-  for (const node of [0, 1, 2, 3, 4, 5]) await call(page, 'act', { kind: 'kill', node })
+  const actions = [0, 1, 2, 3, 4, 5].map((node) => ({ at: 0, kind: 'kill', node }))
+  await openPage(page, linkTo({ actions }))
   await call(page, 'step', 1)
   await button(page, 'Split').click()
   await expect
@@ -47,10 +52,7 @@ test('a presenter splits, heals and ends any fault, with no menu left open', asy
   await expect.poll(async () => (await actionsOf(page)).at(-1)).toMatchObject({ kind: 'thaw', node: 1 })
 })
 
-for (const viewport of [
-  { width: 390, height: 844 },
-  { width: 360, height: 640 },
-])
+for (const viewport of [{ width: 360, height: 640 }, ...atNight([{ width: 390, height: 844 }])])
   test(`a phone of ${viewport.width} pixels has Split and Heal, and lists a node's faults below the nodes`, async ({
     page,
   }) => {

@@ -129,7 +129,9 @@ test('an in-flight message is dropped, and its link is cut', async ({ page }) =>
   await expect(page.locator('.stage-foot .legend')).toContainText('link cut')
 })
 
-test('a click on the background offers cluster-wide faults', async ({ page }) => {
+test('a click on the background offers cluster-wide faults, and the table those of each node', async ({
+  page,
+}) => {
   await openCluster(page)
   const box = (await page.locator('.graph').boundingBox()) as { x: number; y: number }
   await page.mouse.click(box.x + 6, box.y + 6, { button: 'right' })
@@ -140,6 +142,11 @@ test('a click on the background offers cluster-wide faults', async ({ page }) =>
   await expect.poll(async () => (await call(page, 'state')).nodes.length).toBe(13)
   await expect(page.locator('.graph-node')).toHaveCount(13)
   expect(await truthOf(page, 12)).toBe('up')
+
+  await showView(page, 'table')
+  await page.getByRole('button', { name: 'More actions for n8' }).click()
+  await menu(page).getByRole('button', { name: 'n8 leaves' }).click()
+  await expect(page.locator('.data-table tbody tr').nth(8)).toContainText(/left/)
 })
 
 test('every fault can be injected from one button, without pointing at its target', async ({ page }) => {
@@ -162,14 +169,6 @@ test('every fault can be injected from one button, without pointing at its targe
     .getByRole('button', { name: /^10 % loss/ })
     .click()
   await expect(bars(page)).toHaveAccessibleName('10 % loss, from round 16.5 (4.125 s) on')
-})
-
-test('the table offers the same faults for each node', async ({ page }) => {
-  await openCluster(page)
-  await showView(page, 'table')
-  await page.getByRole('button', { name: 'More actions for n8' }).click()
-  await menu(page).getByRole('button', { name: 'n8 leaves' }).click()
-  await expect(page.locator('.data-table tbody tr').nth(8)).toContainText(/left/)
 })
 
 /** Starts partitioning the cluster by drawing a line. Returns the prompt. */

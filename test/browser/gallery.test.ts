@@ -21,7 +21,9 @@ test('each gallery loads its pictures only when it is opened', async ({ page }) 
   await expect(page.locator(DRAWN)).toHaveCount(QUESTIONS.length)
 })
 
-test('a card has room for its picture before it arrives', async ({ page }) => {
+test('a card has room for its picture before it arrives, and a click on the picture lands on the card', async ({
+  page,
+}) => {
   let release = (): void => undefined
   const released = new Promise<void>((resolve) => {
     release = resolve
@@ -33,10 +35,7 @@ test('a card has room for its picture before it arrives', async ({ page }) => {
   release()
   await expect(page.locator(DRAWN).first()).toBeVisible()
   expect(await frame.boundingBox()).toMatchObject({ width: before?.width, height: before?.height })
-})
 
-test('a click on a picture lands on its card, which stays when the picture arrives', async ({ page }) => {
-  await page.goto('/?page=lessons')
   const hits = await page
     .locator(DRAWN)
     .first()

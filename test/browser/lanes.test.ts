@@ -1,5 +1,8 @@
 import type { Locator, Page } from '@playwright/test'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { call, expect, openPage, test } from './fixture.ts'
+
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 const bar = (page: Page, name: RegExp): Locator =>
   page.getByRole('group', { name: 'Scheduled' }).getByRole('button', { name })
@@ -61,23 +64,9 @@ test('there are no lanes while nothing is scheduled', async ({ page }) => {
   expect((await page.locator('footer').boundingBox())?.height ?? 0).toBeLessThan(before + 40)
 })
 
-test('dragging a bar to another round creates a new run and keeps the previous one', async ({ page }) => {
-  await openPlan(page)
-  const px = await roundPx(page)
-  await drag(page, kill(page), 2 * px, false)
-  await expect(page.locator('.lane-tip'), 'the preview shows the new position').toHaveText('round 8 (2 s)')
-  const before = await call(page, 'digest')
-  await page.mouse.up()
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
-  await expect(branches(page)).toContainText('Branch 3 of 3')
-  await expect.poll(() => call(page, 'digest')).not.toBe(before)
-  expect((await call(page, 'state')).round, 'the cursor stays').toBe(20)
-  await page.keyboard.press('Control+z')
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6 (1.5 s)')
-  await expect.poll(() => call(page, 'digest')).toBe(before)
-})
-
-test('Escape cancels dragging a bar', async ({ page }) => {
+test('dragging a bar creates a new run and keeps the previous one, unless Escape cancels it', async ({
+  page,
+}) => {
   await openPlan(page)
   const before = await call(page, 'digest')
   await drag(page, kill(page), 90, false)
@@ -89,6 +78,19 @@ test('Escape cancels dragging a bar', async ({ page }) => {
   await expect(branches(page)).toContainText('Branch 2 of 2')
   expect(await call(page, 'digest')).toBe(before)
   await expect(page.locator('dialog[open]')).toHaveCount(0)
+
+  const px = await roundPx(page)
+  await drag(page, kill(page), 2 * px, false)
+  await expect(page.locator('.lane-tip'), 'the preview shows the new position').toHaveText('round 8 (2 s)')
+  expect(await call(page, 'digest'), 'the run waits for the release').toBe(before)
+  await page.mouse.up()
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
+  await expect(branches(page)).toContainText('Branch 3 of 3')
+  await expect.poll(() => call(page, 'digest')).not.toBe(before)
+  expect((await call(page, 'state')).round, 'the cursor stays').toBe(20)
+  await page.keyboard.press('Control+z')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 6 (1.5 s)')
+  await expect.poll(() => call(page, 'digest')).toBe(before)
 })
 
 test('a fault with a duration can be resized at either end', async ({ page }) => {
@@ -141,8 +143,8 @@ test('the keyboard moves, resizes, opens and removes a bar without losing the fo
 })
 
 test('overlapping items are named, and expand on request', async ({ page }) => {
-  await openPage(page)
-  for (let node = 1; node < 8; node++) await call(page, 'act', { at: 60 + node, kind: 'kill', node })
+  const actions = [1, 2, 3, 4, 5, 6, 7].map((node) => ({ at: 60 + node, kind: 'kill', node }))
+  await openPage(page, linkTo({ actions }))
   const many = page.locator('.lane-group')
   await expect(many).toHaveAccessibleName(
     /^Kill: \d nodes · \d actions in rounds 6\.\d\s–\s6\.\d \(1\.\d+\s–\s1\.\d+\ss\): show all$/,
@@ -153,8 +155,17 @@ test('overlapping items are named, and expand on request', async ({ page }) => {
   await expect(many).toBeVisible()
 })
 
-test('a dragged bar still opens with Enter and with a right click', async ({ page }) => {
+test('a bar can be dragged while another has the focus, and still opens with Enter and a right click', async ({
+  page,
+}) => {
   await openPlan(page)
+  const px = await roundPx(page)
+  await drag(page, partition(page), 2 * px)
+  await expect(branches(page)).toContainText('Branch 3 of 3')
+  await drag(page, kill(page), -2 * px)
+  await expect(branches(page)).toContainText('Branch 4 of 4')
+  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
+
   const dialog = page.getByRole('dialog', { name: 'Scheduled' })
   for (const open of [() => kill(page).press('Enter'), () => kill(page).click({ button: 'right' })]) {
     await drag(page, kill(page), -(await roundPx(page)))
@@ -164,16 +175,6 @@ test('a dragged bar still opens with Enter and with a right click', async ({ pag
     await page.keyboard.press('Escape')
     await expect(dialog).toBeHidden()
   }
-})
-
-test('a bar can be dragged while the previous one still has the focus', async ({ page }) => {
-  await openPlan(page)
-  const px = await roundPx(page)
-  await drag(page, partition(page), 2 * px)
-  await expect(branches(page)).toContainText('Branch 3 of 3')
-  await drag(page, kill(page), -2 * px)
-  await expect(branches(page)).toContainText('Branch 4 of 4')
-  await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
 })
 
 test.describe('a bar that was released before the run has updated', () => {
@@ -208,24 +209,21 @@ test.describe('a bar that was released before the run has updated', () => {
     await expect(kill(page)).toHaveCount(0)
   })
 
-  test('can be removed', async ({ page }) => {
-    await hurry(page, () => page.keyboard.press('Delete'))
-    await expect(kill(page)).toHaveCount(0)
-  })
-
   test('can be moved again', async ({ page }) => {
     await hurry(page, async () => drag(page, kill(page), -4 * (await roundPx(page))))
     await expect(branches(page)).toContainText('Branch 4 of 4')
     await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
   })
 
-  test('can be removed, and undo reverts the removal', async ({ page }) => {
+  test('can be removed, and the removal can be undone and redone', async ({ page }) => {
     await hurry(page, async () => {
       await page.keyboard.press('Delete')
       await page.keyboard.press('Control+z')
     })
     await expect(branches(page)).toContainText('Branch 3 of 4')
     await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
+    await call(page, 'redo')
+    await expect(kill(page)).toHaveCount(0)
   })
 
   test('stays where a key moved it while another bar is being dragged, and that drag continues', async ({
@@ -283,11 +281,13 @@ test('kills at one instant are labelled together, and two lanes leave the round 
   page,
 }) => {
   const kills = Array.from({ length: 16 }, (_, node) => ({ at: 20, kind: 'kill', node }))
-  await openPage(page)
-  await call(page, 'load', {
-    nodes: 32,
-    actions: [...kills, { at: 10, kind: 'partition', members: '0-5', forTicks: 40 }],
-  })
+  await openPage(
+    page,
+    linkTo({
+      nodes: 32,
+      actions: [...kills, { at: 10, kind: 'partition', members: '0-5', forTicks: 40 }],
+    }),
+  )
   await call(page, 'step', 6)
   await expect(page.locator('.lane-group')).toHaveText('Kill: 16 nodes')
   const edges = (selector: string) =>
@@ -299,8 +299,7 @@ test('kills at one instant are labelled together, and two lanes leave the round 
 })
 
 test('a fault’s shade ends with the fault, although its label is longer', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { actions: [{ at: 20, kind: 'partition', members: '0-5', forTicks: 20 }] })
+  await openPage(page, linkTo({ actions: [{ at: 20, kind: 'partition', members: '0-5', forTicks: 20 }] }))
   await call(page, 'step', 10)
   const shade = page.locator('.lane-bar.lasting')
   await expect(partition(page)).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)')

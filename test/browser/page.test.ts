@@ -17,17 +17,16 @@ test('the page opens and twelve nodes start @smoke', async ({ page }) => {
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Gossip Playground')
   await expect(page.locator('.graph-node')).toHaveCount(12)
   await expect.poll(() => page.workers().length, 'a coordinator and twelve nodes').toBe(13)
+  const inherited = await page.locator('footer').evaluate((footer) => getComputedStyle(footer).color)
+  await expect(
+    page.getByRole('button', { name: 'Next round' }),
+    'component styles take precedence over element defaults',
+  ).not.toHaveCSS('color', inherited)
   await call(page, 'step', SPREAD_ROUNDS)
   await expect(page.getByText('All beliefs are correct.', { exact: true })).toBeVisible()
   const { beliefs } = await call(page, 'frame')
   expect(beliefs).toEqual(Array(12).fill(Array(12).fill('live')))
   await expect(nodeButton(page, 3)).toHaveAccessibleName(/^n3, up since the start; .* 11 believe it is alive/)
-})
-
-test('component styles take precedence over element defaults', async ({ page }) => {
-  await openPage(page)
-  const inherited = await page.locator('footer').evaluate((footer) => getComputedStyle(footer).color)
-  await expect(page.getByRole('button', { name: 'Next round' })).not.toHaveCSS('color', inherited)
 })
 
 test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
@@ -118,7 +117,9 @@ test('a killed node that is restarted is known to all again', async ({ page }) =
   expect(await beliefsOf(page, 7)).toEqual(Array(11).fill('live'))
 })
 
-test("a member list shows its node's beliefs", async ({ page }) => {
+test("a member list shows its node's beliefs, and the count for a followed one matches the trace", async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 5).click()
@@ -128,14 +129,8 @@ test("a member list shows its node's beliefs", async ({ page }) => {
   const { timestamps } = await call(page, 'frame')
   for (const member of [0, 3, 11])
     await expect(rows.nth(member)).toContainText(`${(timestamps[5]?.[member] as number) / 1000}`)
-})
 
-test('the count for a followed timestamp matches the trace', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'step', SPREAD_ROUNDS)
-  await nodeButton(page, 5).click()
   await page.getByRole('button', { name: /^Follow n3/ }).click()
-  const { timestamps } = await call(page, 'frame')
   const followed = timestamps[5]?.[3] as number
   const holders = timestamps.filter((list) => (list[3] ?? -1) >= followed).length
   const caption = page.locator('.stage-caption')
@@ -148,7 +143,9 @@ test('the count for a followed timestamp matches the trace', async ({ page }) =>
   await expect(caption).not.toContainText('All 12 have')
 })
 
-test('changing a setting creates a new run, and the previous run can be restored', async ({ page }) => {
+test('a changed setting creates a new run that can be undone, and an invalid one is rejected at its field', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 9)
   const before = await call(page, 'digest')
@@ -164,11 +161,7 @@ test('changing a setting creates a new run, and the previous run can be restored
   await expect(page.locator('.graph-node')).toHaveCount(12)
   await expect(position(page)).toHaveText('round 9 2.25 s')
   expect(await call(page, 'digest')).toBe(before)
-})
 
-test('an invalid setting is rejected with an error next to its field', async ({ page }) => {
-  await openPage(page)
-  const before = await call(page, 'digest')
   await page.getByTitle('Change settings').click()
   await page.getByLabel('Nodes', { exact: true }).fill('20000')
   await expect(page.getByLabel('Nodes', { exact: true })).toHaveAttribute('aria-invalid', 'true')

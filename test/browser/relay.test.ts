@@ -1,9 +1,11 @@
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+
 test('a size that is too large for relay opens with gossip, and says why', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 5, params: { spread: 'relay' } })
+  await openPage(page, linkTo({ nodes: 5, params: { spread: 'relay' } }))
   const size = page.getByRole('button', { name: '64 nodes' })
   await size.click()
   await expect(size).toHaveAttribute('aria-pressed', 'true')
@@ -11,8 +13,7 @@ test('a size that is too large for relay opens with gossip, and says why', async
 })
 
 test('the experiment form says why relay cannot run a size', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 5, params: { spread: 'relay' } })
+  await openPage(page, linkTo({ nodes: 5, params: { spread: 'relay' } }))
   await page.getByText('Experiments', { exact: true }).first().click()
   await page.locator('a[href*="custom"]').click()
   await page.getByLabel('Values').fill('8 32')
@@ -38,8 +39,7 @@ test('the original system’s code opens at Gossip, and a presentation leads bac
 
 test('on a phone, a selected node’s name heads its panel once', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 })
-  await openPage(page)
-  await call(page, 'load', { nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 } })
+  await openPage(page, linkTo({ nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 } }))
   await call(page, 'select', 2)
   await expect(page.locator('.node-panel h2')).toHaveText('n2')
   const label = () =>
@@ -48,8 +48,7 @@ test('on a phone, a selected node’s name heads its panel once', async ({ page 
 })
 
 test('a presented large cluster also leads back to the graph', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 300 })
+  await openPage(page, linkTo({ nodes: 300 }))
   await showView(page, 'spread')
   await page.keyboard.press('p')
   const back = page.getByRole('button', { name: 'Show the graph' })
@@ -62,8 +61,7 @@ test('a lecture reaches the code by a click, and sees whole lines beside the mar
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
-  await openPage(page)
-  await call(page, 'load', { nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 } })
+  await openPage(page, linkTo({ nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 } }))
   await page.keyboard.press('p')
   await expect(page.locator('.original-functions dd').last()).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'Next step' }).click()
@@ -86,9 +84,8 @@ test('a lecture reaches the code by a click, and sees whole lines beside the mar
 
 test('the timeout’s handle leaves the mark of a detection visible', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
-  await openPage(page)
   const actions = [{ at: 40, kind: 'kill', node: 3 }]
-  await call(page, 'load', { nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 }, actions })
+  await openPage(page, linkTo({ nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 }, actions }))
   await call(page, 'select', 3)
   await page.keyboard.press('p')
   await call(page, 'seek', 240)

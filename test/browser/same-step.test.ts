@@ -1,11 +1,14 @@
 /** Every view shows the stage's step. */
 
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
 import { ONE_OF_EACH_KIND } from '../support/every-protocol.ts'
 import { IS_NIGHTLY } from '../support/sample.ts'
 import { showView, VIEW_NAMES } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
+
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 /** The nodes that a view highlights. */
 async function nodesIn(page, view) {
@@ -20,8 +23,7 @@ async function nodesIn(page, view) {
 for (const { name, holds } of PROTOCOLS.filter(({ name }) => IS_NIGHTLY || ONE_OF_EACH_KIND.includes(name)))
   test(`every view shows the same steps of ${name}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
-    await openPage(page)
-    await call(page, 'load', { protocol: name, nodes: 5 })
+    await openPage(page, linkTo({ protocol: name, nodes: 5 }))
     const caption = page.locator('.stage-caption')
     const views = VIEW_NAMES.filter((view) => view !== 'matrix' || holds.kind !== 'table')
     const expected = []
@@ -56,8 +58,7 @@ for (const [protocol, tick, last] of [
 ])
   test(`every view shows the same losses and timeouts of ${protocol}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
-    await openPage(page)
-    await call(page, 'load', { protocol, nodes: 5, actions: [{ at: 80, kind: 'kill', node: 3 }] })
+    await openPage(page, linkTo({ protocol, nodes: 5, actions: [{ at: 80, kind: 'kill', node: 3 }] }))
     await call(page, 'seek', tick)
     const caption = page.locator('.stage-caption')
     let text = await caption.textContent()

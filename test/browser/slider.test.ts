@@ -1,8 +1,12 @@
 /** The controls beside the picture, and the two figures. */
+
 import { withLargeClusters } from '../../src/session/samples/limits.ts'
 import { readFragment } from '../../src/session/share/link.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { PAGE_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 test.use({ maxShards: null })
 
@@ -27,8 +31,7 @@ async function sharedOf(page: Page) {
 const scenarioOf = async (page: Page) => (await sharedOf(page)).scenario
 
 async function openRun(page: Page): Promise<void> {
-  await openPage(page)
-  await call(page, 'load', SCENARIO)
+  await openPage(page, linkTo(SCENARIO))
   await call(page, 'seek', TICK)
 }
 
@@ -139,8 +142,7 @@ test('a presenter changes the protocol and the loss without a dialog', async ({ 
 })
 
 test('the slider shows a loss below its first step, and can turn it off', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 3, actions: [{ at: 0, kind: 'loss', percent: 0.05 }] })
+  await openPage(page, linkTo({ nodes: 3, actions: [{ at: 0, kind: 'loss', percent: 0.05 }] }))
   const loss = page.getByRole('slider', { name: 'Loss' })
   await expect(loss).toHaveAttribute('aria-valuetext', '0.05%')
   await loss.press('Home')

@@ -1,10 +1,14 @@
 /** Information flow: following a timestamp, lanes and causal cones, and the measured and expected curves. */
+
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { openShare, showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
+
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 test('a node’s next timestamp is followed from its creation, also through a link', async ({
   page,
@@ -107,8 +111,7 @@ test('the space-time diagram zooms, pans, follows the cursor again, and has an e
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await openPage(page)
-  await call(page, 'load', { nodes: 60 })
+  await openPage(page, linkTo({ nodes: 60 }))
   await call(page, 'step', 12)
   await page.getByRole('tab', { name: 'Space–time' }).first().click()
   await page.getByRole('button', { name: 'Diagram options' }).click()

@@ -1,8 +1,12 @@
 /** Views of one run: single or side by side. */
+
 import type { Page } from '@playwright/test'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { showView, toggleSecondView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
+
+const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 const phone = { width: 390, height: 844 }
 
@@ -138,13 +142,16 @@ test('the matrix is navigated by keyboard, and a cell lists the messages that ca
   expect(then.timestamps[10]?.[11], 'at that moment it had just learned it').toBe(timestamps[10]?.[11])
 })
 
-test('the matrix is sorted, and a click inspects the cell under the pointer', async ({ page }) => {
+test('the matrix is sorted by age where entries have ages, and a click inspects the cell under the pointer', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 0 })
   await call(page, 'step', 40)
   await tab(page, 'Matrix').click()
-  await page.getByRole('group', { name: 'Sort by' }).getByRole('button', { name: 'age' }).click()
+  const sorts = page.getByRole('group', { name: 'Sort by' }).getByRole('button')
+  await sorts.getByText('age').click()
   const grid = page.getByRole('grid', { name: /^Matrix/ })
   await grid.focus()
   await page.keyboard.press('Control+End')
@@ -157,12 +164,15 @@ test('the matrix is sorted, and a click inspects the cell under the pointer', as
   await expect(page.locator('.matrix-caption')).toContainText(
     new RegExp(`^n${observer} believes n${subject}`),
   )
+
+  await call(page, 'load', { protocol: 'swim' })
+  await expect(sorts).toHaveCount(2)
+  await expect(sorts.getByText('id', { exact: true })).toHaveAttribute('aria-pressed', 'true')
 })
 
 test('the legend hides its entries in the graph and in the matrix', async ({ page }) => {
-  await openPage(page)
   // Twelve nodes would show only the focus member's row, which has a colour of its own.
-  await call(page, 'load', { nodes: 5 })
+  await openPage(page, linkTo({ nodes: 5 }))
   await call(page, 'step', 16)
   await page.locator('body').press('b')
   const paintedIn = (view: string, colour: readonly number[]) =>
@@ -278,16 +288,6 @@ test('Spread opens with the curve and the network load in view', async ({ page }
   const charts = page.locator('.spread .chart')
   await expect(charts).toHaveCount(2)
   for (const chart of await charts.all()) await expect(chart).toBeInViewport({ ratio: 0.99 })
-})
-
-test('the matrix offers to sort by age only where entries have ages', async ({ page }) => {
-  await openPage(page)
-  await showView(page, 'matrix')
-  const sorts = page.getByRole('group', { name: 'Sort by' }).getByRole('button')
-  await sorts.getByText('age').click()
-  await call(page, 'load', { protocol: 'swim' })
-  await expect(sorts).toHaveCount(2)
-  await expect(sorts.getByText('id', { exact: true })).toHaveAttribute('aria-pressed', 'true')
 })
 
 test('the matrix is painted whenever the tick changes, and not while it rests', async ({ page }) => {
