@@ -6,9 +6,7 @@ import { showPage } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 test('a long configuration is read in a worker, and cannot be measured until then', async ({ page }) => {
-  await openPage(page)
-  await showPage(page, 'experiments')
-  await page.getByRole('link', { name: 'Which timeout' }).click()
+  await openPage(page, '/?page=experiments&at=timeout')
   const text = page.getByLabel('Your configuration')
   const measure = page.getByRole('button', { name: 'Measure', exact: true })
   const comment = `# ${'x'.repeat(50_000)}\n`
@@ -26,9 +24,7 @@ test('a long configuration is read in a worker, and cannot be measured until the
 })
 
 test('values without a known key are read as those of the system that is then chosen', async ({ page }) => {
-  await openPage(page)
-  await showPage(page, 'experiments')
-  await page.getByRole('link', { name: 'Which timeout' }).click()
+  await openPage(page, '/?page=experiments&at=timeout')
   const text = page.getByLabel('Your configuration')
   const system = page.getByRole('combobox', { name: 'System' })
   for (const comment of ['', `# ${'x'.repeat(50_000)}\n`]) {

@@ -5,8 +5,7 @@ const nodeOf = (page, node) => page.locator(`.graph-node[data-node="${node}"]`)
 const buttonOf = (page, name) => page.getByRole('button', { name, exact: true })
 
 test.beforeEach(async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 6 })
+  await openPage(page, `/#run=${btoa('{"scenario":{"nodes":6}}')}`)
   await call(page, 'step', 12)
 })
 

@@ -1,4 +1,6 @@
 /** The code view: stepping through the executed lines of a call by mouse and keyboard. */
+import { writeLink } from '../../src/session/share/link.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { SWIM } from '../../src/sim/script/listings/swim.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { violations } from './axe.ts'
@@ -9,6 +11,7 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 /** Returns the 1-based number of the first line that contains a substring. */
 const lineOf = (piece: string): number => TIMESTAMPS.split('\n').findIndex((line) => line.includes(piece)) + 1
 
+const linkTo = (shared: object) => `/${writeLink('run', JSON.stringify({ rules: RULES_EDITION, ...shared }))}`
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const listingOf = (page: Page) => page.getByRole('textbox', { name: 'The running script' })
 const markedIn = (page: Page) => page.locator('.cm-marked')
@@ -21,9 +24,8 @@ const MANY_NODES = 12
 
 /** The debugger replays every node's script to reach a call, so a small cluster is much quicker. */
 async function openCode(page: Page, nodes = 4): Promise<void> {
-  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: { nodes } }))}`)
-  await call(page, 'step', 8)
-  await showView(page, 'code')
+  await openPage(page, linkTo({ scenario: { nodes }, tick: 80, view: 'code' }))
+  await expect(page.locator('.position b')).toHaveText('round 8')
   await expect(listingOf(page)).toBeVisible()
   await expect(markedIn(page), 'the last call').toBeInViewport()
 }
@@ -81,8 +83,7 @@ test('a listing cannot be typed in, keeps no key from the page, and can be searc
 })
 
 test('a detection opens on its verdict, and a lost message on no line', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 5, actions: [{ at: 50, kind: 'kill', node: 2 }] })
+  await openPage(page, linkTo({ scenario: { nodes: 5, actions: [{ at: 50, kind: 'kill', node: 2 }] } }))
   await call(page, 'seek', 235)
   await showView(page, 'code')
   await button(page, 'Next step').click()
@@ -93,8 +94,16 @@ test('a detection opens on its verdict, and a lost message on no line', async ({
   await expect(markedIn(page)).toHaveAttribute('data-note', /beliefs\[2\]: LIVE → STALE/)
 })
 
-test('a link opens at its line, and the editor marks the same one', async ({ page }) => {
+test('a line explains its words, a link opens at its line, and the editor marks the same one', async ({
+  page,
+}) => {
   await openCall(page)
+  await markedIn(page).getByText('now', { exact: true }).hover()
+  await expect(page.getByRole('tooltip')).toContainText('now()')
+  await button(page, 'Reference').press('Enter')
+  await page.getByText('Names on this line').press('Enter')
+  await expect(page.locator('.code-line-help')).toContainText('The member list: for each member')
+
   await listingOf(page).press('F10')
   await expect(markedIn(page)).toHaveText('onAlarm()')
   const link = await call(page, 'link')
@@ -130,15 +139,6 @@ test('a link between steps marks the first line of the last call, but not in the
   await expect(page.locator('.edit-pane .cm-marked')).toHaveCount(0)
 })
 
-test('a word in the code shows its explanation on hover and by keyboard', async ({ page }) => {
-  await openCall(page)
-  await markedIn(page).getByText('now', { exact: true }).hover()
-  await expect(page.getByRole('tooltip')).toContainText('now()')
-  await button(page, 'Reference').press('Enter')
-  await page.getByText('Names on this line').press('Enter')
-  await expect(page.locator('.code-line-help')).toContainText('The member list: for each member')
-})
-
 test('the arrow keys step through a node’s lines and calls, and the whole page shows the same moment', async ({
   page,
 }) => {
@@ -158,7 +158,9 @@ test('the arrow keys step through a node’s lines and calls, and the whole page
   await expect(markedIn(page), 'the last line of the previous call').toContainText('Gossip()')
 })
 
-test('a line’s number, or Ctrl+F10, goes to its next execution in any call', async ({ page }) => {
+test('a line’s number, or Ctrl+F10, goes to its next execution, or says only there that it has none', async ({
+  page,
+}) => {
   await openCode(page)
   const sentence = sentenceOf(page)
   const line = lineOf('const age')
@@ -178,17 +180,13 @@ test('a line’s number, or Ctrl+F10, goes to its next execution in any call', a
   }).toPass()
   await page.keyboard.press('Control+F10')
   await expect(sentence).toContainText(`Line ${line + 2},`)
-  await numberOf(page, lineOf('memberList[self] = now()')).click()
-  await expect(sentence).toContainText(`Line ${lineOf('memberList[self] = now()')} does not run`)
-  await expect(sentence).toContainText(`Line ${line + 2},`)
-})
 
-test('the notice that a line does not run soon appears only where the search was made', async ({ page }) => {
-  await openCode(page)
-  const line = lineOf('memberList[self] = now()')
-  const missed = page.getByText(`Line ${line} does not run`)
-  const look = () => numberOf(page, line).click()
+  const startLine = lineOf('memberList[self] = now()')
+  const missed = page.getByText(`Line ${startLine} does not run`)
+  const look = () => numberOf(page, startLine).click()
   await look()
+  await expect(sentence).toContainText(`Line ${startLine} does not run`)
+  await expect(sentence).toContainText(`Line ${line + 2},`)
   await expect(missed).toBeVisible()
   await call(page, 'step', 1)
   await expect(missed, 'a round later').toBeHidden()
@@ -218,9 +216,7 @@ test('the notes on the original lead to their functions, with no axe violations'
 })
 
 test('a printed listing has all its lines', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { protocol: 'swim' })
-  await showView(page, 'code')
+  await openPage(page, linkTo({ scenario: { protocol: 'swim' }, view: 'code' }))
   await expect(listingOf(page)).toBeVisible()
   await page.emulateMedia({ media: 'print' })
   await expect(page.locator('.cm-line')).toHaveCount(SWIM.split('\n').length)
@@ -240,7 +236,8 @@ test('the script is edited by keyboard, shows diagnostics, and runs on all nodes
   for (let line = 1; line < 10; line++) await page.keyboard.press('ArrowDown')
   await page.keyboard.press('End')
   await page.keyboard.press('Enter')
-  await page.keyboard.type('if (self === 3 && now() > 2000) memberList[99] = nowhere')
+  await page.keyboard.insertText('if (self === 3 && now() > 2000) memberList[99] = ')
+  await page.keyboard.type('nowhere')
   const errorButton = page.getByRole('button', { name: /^Line 11: nowhere is not defined/ })
   await expect(errorButton).toBeVisible()
   const run = page.getByRole('button', { name: 'Play', exact: true })
@@ -267,15 +264,6 @@ test('the script is edited by keyboard, shows diagnostics, and runs on all nodes
   await elsewhere.close()
 })
 
-test('a link with a custom script shows a notice and the script', async ({ page }) => {
-  const text = `// Mine.\n${TIMESTAMPS}`
-  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: { code: { text } } }))}`)
-  const notice = page.getByRole('alert').filter({ hasText: 'execute a custom script' })
-  await notice.getByRole('button', { name: 'Show the script' }).click()
-  await expect(listingOf(page)).toContainText('// Mine.')
-  await expect(notice).toHaveCount(0)
-})
-
 test('failures of an edited script are found in other runs, and each opens at its moment', async ({
   page,
 }) => {
@@ -292,9 +280,7 @@ test('failures of an edited script are found in other runs, and each opens at it
 
 test('an exercise provides a buggy script and detects when it is fixed', async ({ page }) => {
   test.setTimeout(120_000)
-  await openPage(page)
-  await showPractice(page)
-  await page.getByRole('link', { name: /^To the millisecond/ }).click()
+  await openPage(page, '/?lesson=challenge-text-punctual')
   await expect(listingOf(page)).toContainText('age < tFailMs')
   await page.getByRole('button', { name: 'Edit the code' }).click()
   const editor = page.getByRole('textbox', { name: 'Script editor' })
@@ -364,13 +350,18 @@ test('on a laptop an exercise leaves room for the code and its explanation', asy
   expect(lines?.height).toBeGreaterThan(400)
 })
 
-test("a wrong script is tested, its divergence is shown, and the user's run can be restored", async ({
+test("a link's wrong script is pointed out and tested, its divergence is shown, and the user's run can be restored", async ({
   page,
 }) => {
   test.setTimeout(120_000)
   const text = TIMESTAMPS.replace('list[id] > memberList[id]', 'list[id] < memberList[id]')
-  const shared = JSON.stringify({ scenario: { nodes: 8, code: { text } }, view: 'code' })
+  const shared = JSON.stringify({ scenario: { nodes: 8, code: { text } } })
   await openPage(page, `/#run=${Buffer.from(shared).toString('base64url')}`)
+  const notice = page.getByRole('alert').filter({ hasText: 'execute a custom script' })
+  await notice.getByRole('button', { name: 'Show the script' }).click()
+  await expectInListing(page, 'list[id] < memberList[id]')
+  await expect(notice).toHaveCount(0)
+
   const judge = page.getByRole('button', { name: 'What did I break?' })
   await judge.click()
   const show = page.getByRole('button', { name: 'Show me' }).first()
@@ -423,8 +414,9 @@ test('a custom protocol has its own messages, settings and form, and persists in
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('End')
-  await page.keyboard.type('\nmemberList[from] = 1\nfor (const id of pick(seeds, friends)) send(id, ')
-  await page.keyboard.type("'hello', body)")
+  await page.keyboard.insertText(
+    "\nmemberList[from] = 1\nfor (const id of pick(seeds, friends)) send(id, 'hello', body)",
+  )
   expect(await violations(page)).toEqual([])
   await page.getByRole('button', { name: 'Next round' }).click()
   await page.getByRole('button', { name: 'Close the editor' }).click()

@@ -28,7 +28,9 @@ test('the editor is loaded only when code is opened', async ({ page }) => {
   expect(editorScripts()).toHaveLength(1)
 })
 
-test('the editor indents, keeps its keys from the page, and lets the focus leave', async ({ page }) => {
+test('the editor indents, keeps its keys from the page, lets the focus leave, and accepts no suggestion on Enter', async ({
+  page,
+}) => {
   const editor = await startTyping(page)
   await page.keyboard.type('function check() {\nif (self > 1) {\nreturn\n}\n}')
   const typed = ['function check() {', '  if (self > 1) {', '    return', '  }', '}']
@@ -50,6 +52,17 @@ test('the editor indents, keeps its keys from the page, and lets the focus leave
   await expect(editor, 'one Escape is enough, however long ago').not.toBeFocused()
   await page.keyboard.press('Shift+Tab')
   await expect(editor).toBeFocused()
+
+  await editor.click()
+  await page.keyboard.press('ControlOrMeta+a')
+  for (const line of ['body.value', 'body.ts']) {
+    await page.keyboard.type(line)
+    await expect(page.getByRole('listbox', { name: 'Suggestions' })).toBeVisible()
+    // A list that has only just opened ignores the keys.
+    await page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 1000)
+    await page.keyboard.press('Enter')
+  }
+  expect(await lines(page), 'Enter never accepts a suggestion').toEqual(['body.value', 'body.ts', ''])
 })
 
 for (const viewport of [
@@ -59,8 +72,8 @@ for (const viewport of [
   test(`a completion’s help leaves the last line visible at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport)
     await startTyping(page)
-    await page.keyboard.insertText('\n'.repeat(60))
-    await page.keyboard.type('let memberList = perM')
+    await page.keyboard.insertText(`${'\n'.repeat(60)}let memberList = `)
+    await page.keyboard.type('perM')
     const help = page.locator('.cm-tooltip-above > .cm-completionInfo')
     await expect(help).toBeInViewport({ ratio: 1 })
     await expect(async () => {
@@ -101,18 +114,6 @@ test('the editor completes and explains built-in names, and marks errors in plac
   await expect(page.getByText('Play runs your edit')).toBeVisible()
 })
 
-test('Enter never accepts a suggestion', async ({ page }) => {
-  await startTyping(page)
-  for (const line of ['body.value', 'body.ts']) {
-    await page.keyboard.type(line)
-    await expect(page.getByRole('listbox', { name: 'Suggestions' })).toBeVisible()
-    // A list that has only just opened ignores the keys.
-    await page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 1000)
-    await page.keyboard.press('Enter')
-  }
-  expect(await lines(page)).toEqual(['body.value', 'body.ts', ''])
-})
-
 test('search and replace are translated, and can be undone', async ({ page }) => {
   const editor = await startTyping(page)
   await page.keyboard.type('// one two one')
@@ -132,7 +133,11 @@ test('search and replace are translated, and can be undone', async ({ page }) =>
   await expect(editor).toHaveText('// one two one')
 })
 
-test('an input method replaces the selection', async ({ page, context }) => {
+test('an input method replaces the selection, and a pasted scenario or link is only text', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-write'])
   const editor = await startTyping(page)
   const session = await context.newCDPSession(page)
   for (const text of ['x', 'xin'])
@@ -143,11 +148,7 @@ test('an input method replaces the selection', async ({ page, context }) => {
     })
   await session.send('Input.insertText', { text: '心跳' })
   await expect(editor).toHaveText('心跳')
-})
 
-test('a scenario or a link that is pasted into the editor is only text', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-write'])
-  const editor = await startTyping(page)
   const { nodes } = await call(page, 'state')
   for (const text of [
     '{"nodes":3}',

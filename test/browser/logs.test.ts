@@ -256,11 +256,9 @@ test('logs that cannot be used say why and keep the run, and reading can be canc
   await closed
   await expect(dialog).toBeHidden()
   expect(await call(page, 'digest')).toBe(digest)
-})
 
-test('a log that is still being written is refused, and the dialog says to copy it', async ({ page }) => {
-  await openPage(page)
-  // The worker reads the file, and then the browser refuses it to the page because it has changed.
+  await page.unroute('**/read.worker-*')
+  // A log is still being written: the worker reads it, and then the browser refuses it to the page.
   await page.evaluate(() => {
     Blob.prototype.text = () => Promise.reject(new DOMException('', 'NotReadableError'))
   })

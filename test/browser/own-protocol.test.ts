@@ -1,7 +1,8 @@
 /** Writing a protocol: the editor beside the cluster, its problems, crashes and output. */
 
 import { runScenario } from '../../src/analysis/run.ts'
-import { readFragment } from '../../src/session/share/link.ts'
+import { readFragment, writeLink } from '../../src/session/share/link.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 import { violations } from './axe.ts'
@@ -29,8 +30,8 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const problems = (page: Page) => page.locator('.code-diagnostics li')
 
 async function openScript(page: Page, text = STARTER_SCRIPT) {
-  await openPage(page)
-  await call(page, 'load', { protocol: 'own', nodes: 5, code: { text, declares: { messages: ['push'] } } })
+  const scenario = { protocol: 'own', nodes: 5, code: { text, declares: { messages: ['push'] } } }
+  await openPage(page, `/${writeLink('run', JSON.stringify({ scenario, rules: RULES_EDITION }))}`)
 }
 
 async function runningCode(page: Page) {
@@ -62,7 +63,9 @@ test('a laptop shows 24 lines beside the graph, and Play keeps the editor with i
   await expect(editor).not.toContainText('// mine')
 })
 
-test('the starter detects a crash, and its output follows the cursor', async ({ page }) => {
+test('the starter detects a crash, its output follows the cursor, old errors go, and a warning stops nothing', async ({
+  page,
+}) => {
   await openScript(page)
   await openEditor(page)
   await call(page, 'act', { kind: 'kill', node: 2, at: 100 })
@@ -72,11 +75,7 @@ test('the starter detects a crash, and its output follows the cursor', async ({ 
   expect(await violations(page)).toEqual([])
   await call(page, 'seek', 200)
   await expect(lines).toHaveCount(0)
-})
 
-test('old errors go, and a warning stops nothing', async ({ page }) => {
-  await openScript(page)
-  await openEditor(page)
   const ready = page.getByText('Play runs your edit')
   for (const text of ['let x = 1', 'let y = z', STARTER_SCRIPT.replace("'push'", 'noGood')]) {
     await write(page, text)
