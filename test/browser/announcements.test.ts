@@ -30,7 +30,7 @@ test('a step is announced once, at its end, with its caption', async ({ page }) 
   expect((await heard()).slice(1)).toEqual([expect.stringContaining(await caption(page))])
 })
 
-test('a kill is announced again after stepping back and over it', async ({ page }) => {
+test('a kill is announced again after stepping back and over it, but not after a rerun', async ({ page }) => {
   await openSettled(page)
   await call(page, 'act', { kind: 'kill', node: 3 })
   await call(page, 'step', 1)
@@ -38,8 +38,17 @@ test('a kill is announced again after stepping back and over it', async ({ page 
   const heard = await listen(page)
   await call(page, 'seek', 190)
   await expect.poll(async () => (await heard()).join()).toContain('round 19')
-  await call(page, 'step', 2)
+  await call(page, 'step', 5)
   await expect.poll(async () => withoutReasons((await heard()).at(-1))).toContain('n3 was killed')
+
+  const heardSinceRerun = await listen(page)
+  await page.getByRole('slider', { name: 'Timeout', exact: true }).press('Home')
+  await expect(page.locator('.small-figure .wrong')).toBeVisible()
+  await waitForFrames(page, 30)
+  expect((await heardSinceRerun()).join()).not.toMatch(/false positive|killed/i)
+  await call(page, 'step', 1)
+  await expect(region(page)).toContainText('round 25')
+  expect(withoutReasons(await region(page).textContent())).not.toContain('n3 was killed')
 })
 
 test('the same announcement twice changes the live region twice', async ({ page, context }) => {
@@ -52,21 +61,6 @@ test('the same announcement twice changes the live region twice', async ({ page,
   const heard = await listen(page)
   await copy.click()
   await expect.poll(heard).toEqual([await copy.textContent()])
-})
-
-test('after a rerun, only what the next step passes is announced', async ({ page }) => {
-  await openSettled(page)
-  await call(page, 'act', { kind: 'kill', node: 3 })
-  await call(page, 'step', 4)
-  await expect.poll(async () => withoutReasons(await region(page).textContent())).toContain('n3 was killed')
-  const heard = await listen(page)
-  await page.getByRole('slider', { name: 'Timeout', exact: true }).press('Home')
-  await expect(page.locator('.small-figure .wrong')).toBeVisible()
-  await waitForFrames(page, 30)
-  expect((await heard()).join()).not.toMatch(/false positive|killed/i)
-  await call(page, 'step', 1)
-  await expect(region(page)).toContainText('round 25')
-  expect(withoutReasons(await region(page).textContent())).not.toContain('n3 was killed')
 })
 
 test('Why? moves the focus to the explanation, so that it is read', async ({ page }) => {

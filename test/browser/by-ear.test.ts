@@ -1,10 +1,18 @@
 /** What a screen reader finds in the page, apart from the announcements. */
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { setSpeed, showPage, showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 import { exposeText, listen, ORCA_QUEUE_LIMIT, region, watchChanges } from './speech.ts'
 
 const roundOf = async (page: Page): Promise<number> => (await call(page, 'state')).round
+
+/** Opens a scenario at its start, and waits for the overlays, which bring the hold and the announcements. */
+async function openScenario(page: Page, scenario: object): Promise<void> {
+  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario, rules: RULES_EDITION }))}`)
+  await expect(page.locator('.toast-place')).toBeAttached()
+  await expect(region(page)).toBeAttached()
+}
 
 /** The event log, which comes earlier, names rounds too. */
 const readout = (texts: readonly string[]) => texts.findLast((text) => /^round \d+$/.test(text))
@@ -17,9 +25,8 @@ function countNew(before: readonly string[], after: readonly string[]): number {
 
 for (const nodes of [12, 64])
   test(`playback of ${nodes} nodes changes less than one exposed text a round`, async ({ page }) => {
-    await openPage(page)
     // False positives keep the figures, the log and the nodes' descriptions changing.
-    await call(page, 'load', {
+    await openScenario(page, {
       nodes,
       params: { tFailMs: 750 },
       actions: [{ at: 50, kind: 'kill', node: 3 }],
@@ -59,9 +66,7 @@ for (const nodes of [12, 64])
 
 for (const nodes of [12, 64])
   test(`a pause at ${nodes} nodes makes too few changes to crowd out its announcement`, async ({ page }) => {
-    await openPage(page)
-    await expect(page.locator('.toast-place')).toBeAttached()
-    await call(page, 'load', { nodes })
+    await openScenario(page, { nodes })
     await call(page, 'step', 10)
     await setSpeed(page, 4)
     await call(page, 'play')
@@ -110,10 +115,7 @@ test('a held block hides its slot with a wrapper, and its copy of an editor is o
 test('Next round changes the exposed text only at its end', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await page.clock.install()
-  await openPage(page)
-  // The hold arrives with the overlays.
-  await expect(page.locator('.toast-place')).toBeAttached()
-  await call(page, 'load', { nodes: 64, actions: [{ at: 50, kind: 'kill', node: 3 }] })
+  await openScenario(page, { nodes: 64, actions: [{ at: 50, kind: 'kill', node: 3 }] })
   await call(page, 'step', 8)
   await expect(page.locator('.position b')).toHaveText('round 8')
   const read = await exposeText(page)
@@ -276,8 +278,9 @@ test('the chooser of a comparison takes the focus when it is asked for, but not 
   await expect(question).toBeFocused()
 })
 
-/** Races two timeouts until the answer is announced. */
-async function race(page: Page): Promise<void> {
+test('a race is spoken and F2 repeats it, but after its experiment only the lesson is spoken', async ({
+  page,
+}) => {
   await openPage(page)
   await page.locator('.compare-button').click()
   await page.getByRole('button', { name: /^What does a shorter timeout change/ }).click()
@@ -285,10 +288,6 @@ async function race(page: Page): Promise<void> {
   const speed = page.getByRole('combobox', { name: 'Speed' })
   await speed.selectOption({ label: '4 rounds/s' })
   await expect(region(page)).toContainText('a crash is detected sooner')
-}
-
-test('a race is spoken, and F2 repeats its question and its answer', async ({ page }) => {
-  await race(page)
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(region(page)).toContainText(/^round \d+/)
   const heard = await listen(page)
@@ -296,10 +295,7 @@ test('a race is spoken, and F2 repeats its question and its answer', async ({ pa
   await expect
     .poll(async () => (await heard()).at(-1))
     .toMatch(/What does a shorter timeout change\? With Timeout 2.5\ss, a crash is detected sooner/)
-})
 
-test('after a race and its experiment, only the lesson is spoken', async ({ page }) => {
-  await race(page)
   await page.getByRole('button', { name: 'Measure over many runs' }).click()
   await showPage(page, 'lessons')
   const spoken = await page.evaluateHandle(() => {

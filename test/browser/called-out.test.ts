@@ -17,13 +17,14 @@ async function kill(page, node) {
   await expect(button(page, `Restart n${node}`)).toBeVisible()
 }
 
-test.beforeEach(async ({ page }) => {
+async function presentOpening(page) {
   await openPage(page, '/')
   await expectOpening(page)
   await page.keyboard.press('p')
-})
+}
 
 test('kill two at once, go back and kill another one', async ({ page }) => {
+  await presentOpening(page)
   for (let round = 0; round < 2; round++) await button(page, 'Next round').click()
   await kill(page, 1)
   await kill(page, 3)
@@ -42,6 +43,7 @@ test('kill two at once, go back and kill another one', async ({ page }) => {
 })
 
 test('the panel says which nodes are seed nodes, and its buttons stay in place', async ({ page }) => {
+  await presentOpening(page)
   const places = []
   for (const [node, text] of [
     [2, 'n2seed'],
@@ -55,6 +57,7 @@ test('the panel says which nodes are seed nodes, and its buttons stay in place',
 })
 
 test('the menu of faults gives the outcome away only outside a presentation', async ({ page }) => {
+  await presentOpening(page)
   const [menu, outcome] = [page.getByRole('dialog'), 'only from its silence']
   await page.keyboard.press('x')
   await expect(menu).toContainText('Kill n')

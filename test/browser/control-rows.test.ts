@@ -1,4 +1,4 @@
-import { expect, openPage, test } from './fixture.ts'
+import { call, expect, openPage, test } from './fixture.ts'
 
 test('on a phone, the settings of Your turn take one row', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 })
@@ -44,10 +44,9 @@ test('on the narrowest phone, the sizes that the guide offers leave Share free',
   await page.locator('[data-guide="merge"] .next-round').click()
   await page.locator('[data-guide="choose"] .graph-node[data-node="4"]').click()
   await page.locator('[data-guide="kill"] .actions .kill').click()
-  await expect(async () => {
-    await page.locator('.next-round').click()
-    await expect(page.locator('html')).toHaveAttribute('data-next', 'larger', { timeout: 500 })
-  }).toPass({ intervals: [0], timeout: 60_000 })
+  await expect(page.locator('html')).toHaveAttribute('data-guide', 'wait')
+  await call(page, 'step', 10)
+  await expect(page.locator('html')).toHaveAttribute('data-next', 'larger')
   await expect(page.getByRole('button', { name: '12 nodes', exact: true })).toBeInViewport({ ratio: 0.99 })
   await page.locator('.share').click()
   await expect(page.getByRole('dialog')).toBeVisible()

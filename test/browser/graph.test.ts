@@ -16,6 +16,11 @@ const linkTo = (said) => `/#run=${Buffer.from(JSON.stringify(said)).toString('ba
 const button = (page, name) => page.getByRole('button', { name, exact: true })
 const caption = (page) => page.locator('.stage-caption')
 
+async function openTwelveNodes(page) {
+  await openPage(page, linkTo({ scenario: { nodes: 12, params: OPENING }, tick: 80 }))
+  await expect(page.locator('.position b')).toHaveText('round 8')
+}
+
 /** Returns the graph's labels with their boxes, except the dimmed ones below a merge. */
 const textsOf = (page) =>
   page.evaluate(() => {
@@ -50,7 +55,6 @@ async function readableTimestamps(page) {
 }
 
 test.describe('with nothing clicked but Next round', () => {
-  test.use({ reducedMotion: 'reduce' })
   for (const [viewport, nodes, present, least] of [
     [LAPTOP, 5, false, 25],
     [LAPTOP, 12, false, 12],
@@ -61,6 +65,7 @@ test.describe('with nothing clicked but Next round', () => {
       page,
     }) => {
       await page.setViewportSize(viewport)
+      await page.emulateMedia({ reducedMotion: 'reduce' })
       await openPage(page, linkTo({ scenario: { nodes, params: OPENING }, present }))
       for (let round = 0; round < 5; round++) await button(page, 'Next round').click()
       await expect(page.locator('.position b')).toHaveText('round 5')
@@ -236,9 +241,7 @@ test('a SWIM ack shows the updates that it piggybacks', async ({ page }) => {
 })
 
 test('zooming brings the tables back by wheel, keys and button', async ({ page }) => {
-  await openPage(page, '/')
-  await loadTwelveNodes(page)
-  await call(page, 'step', 8)
+  await openTwelveNodes(page)
   const graph = page.locator('.graph')
   await page.locator('.graph-node').nth(5).hover()
   await expect(async () => {
@@ -305,9 +308,7 @@ const centresOf = (page) =>
 test('a killed node drifts out as it is detected, and a link opens with the same picture', async ({
   page,
 }) => {
-  await openPage(page, '/')
-  await loadTwelveNodes(page)
-  await call(page, 'step', 8)
+  await openTwelveNodes(page)
   await waitForLayout(page)
   const before = await centresOf(page)
   await page.locator('[data-node="3"]').click()
@@ -328,8 +329,7 @@ test('a killed node drifts out as it is detected, and a link opens with the same
 
 test.describe('handling', () => {
   test.beforeEach(async ({ page }) => {
-    await openPage(page, linkTo({ scenario: { nodes: 12, params: OPENING }, tick: 80 }))
-    await expect(page.locator('.position b')).toHaveText('round 8')
+    await openTwelveNodes(page)
     await waitForLayout(page)
   })
 

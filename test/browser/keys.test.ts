@@ -8,37 +8,41 @@ const isPlaying = async (page: Page) => (await call(page, 'state')).playing
 /** Things to click during a run, and the element that then has the focus. */
 const clicks: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'the time line': (page) => page.getByRole('slider', { name: 'Position in the run' }).click(),
+  'a button': (page) => page.getByRole('button', { name: 'Next round' }).click(),
   'the speed': (page) => page.getByRole('combobox', { name: 'Speed' }).selectOption({ index: 1 }),
   'a node': (page) => page.locator('.graph-node').nth(4).click(),
   'a tab': (page) => showView(page, 'spread'),
-  'a button': (page) => page.getByRole('button', { name: 'Next round' }).click(),
 }
 
-for (const [what, click] of Object.entries(clicks))
-  test(`keys work after a click on ${what}`, async ({ page }) => {
-    await openPage(page)
-    await call(page, 'step', 4)
-    await click(page)
-    // A dropdown that was opened and closed with the mouse keeps the focus.
-    if (what === 'the speed') {
-      await page.getByRole('combobox', { name: 'Speed' }).click()
-      await page.keyboard.press('Escape')
-    }
-    await page.keyboard.press('Space')
-    await expect.poll(() => isPlaying(page), 'Space plays').toBe(true)
-    await page.keyboard.press('k')
-    await expect.poll(() => isPlaying(page), 'K pauses').toBe(false)
-    await call(page, 'seek', 60)
-    for (const [key, then] of [
-      ['PageDown', 7],
-      ['ArrowRight', 8],
-      ['PageUp', 7],
-      ['ArrowLeft', 6],
-    ] as const) {
-      await page.keyboard.press(key)
-      await expect.poll(() => round(page), key).toBe(then)
-    }
-  })
+test('keys work after a click on any kind of control', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 4)
+  for (const [what, click] of Object.entries(clicks))
+    await test.step(what, async () => {
+      await click(page)
+      // A dropdown that was opened and closed with the mouse keeps the focus.
+      if (what === 'the speed') {
+        await page.getByRole('combobox', { name: 'Speed' }).click()
+        await page.keyboard.press('Escape')
+      }
+      await page.keyboard.press('Space')
+      await expect.poll(() => isPlaying(page), 'Space plays').toBe(true)
+      await page.keyboard.press('k')
+      await expect.poll(() => isPlaying(page), 'K pauses').toBe(false)
+      await call(page, 'seek', 60)
+      for (const [key, then] of [
+        ['PageDown', 7],
+        ['ArrowRight', 8],
+        ['PageUp', 7],
+        ['ArrowLeft', 6],
+      ] as const) {
+        await page.keyboard.press(key)
+        await expect.poll(() => round(page), key).toBe(then)
+      }
+      // Tab makes the page forget the click, so that the next one starts afresh.
+      await page.keyboard.press('Tab')
+    })
+})
 
 test('a clicker advances by rounds or by events wherever the focus is', async ({ page }) => {
   await openPage(page)

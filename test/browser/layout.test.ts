@@ -3,6 +3,7 @@
 import { some } from '../support/some.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForFrames } from './frames.ts'
 
 const boxOf = (page: Page, selector: string) => page.locator(selector).boundingBox()
 
@@ -115,28 +116,29 @@ test('a phone shows the whole prompt, then a member list, and covers neither', a
     .toBeGreaterThan(16)
 })
 
-for (const width of [360, 750, 1130, 1320, 1440])
-  test(`at a width of ${width} every control of the header is whole, and none covers another`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height: 800 })
-    await openPage(page)
-    await call(page, 'load', { protocol: 'swim', actions: [{ at: 0, kind: 'loss', percent: 40 }] })
-    if (width === 360) await page.locator('.settings-toggle').click()
-    const controls = await page.locator('header :is(a, button, select, input):visible').all()
-    const boxes = some(await Promise.all(controls.map((control) => control.boundingBox())))
-    for (const control of controls) await expect(control).toBeInViewport({ ratio: 0.99 })
-    const overlapping = boxes.filter((a) =>
-      boxes.some(
-        (b) => a && b && a !== b && Math.abs(a.y - b.y) < 20 && a.x <= b.x && b.x < a.x + a.width - 1,
-      ),
-    )
-    expect(overlapping).toEqual([])
-    const labels = page.locator('.setting-slider label')
-    expect(await labels.evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth))).toEqual([
-      0, 0,
-    ])
-  })
+test('at any width every control of the header is whole, and none covers another', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { protocol: 'swim', actions: [{ at: 0, kind: 'loss', percent: 40 }] })
+  for (const width of [1440, 1320, 1130, 750, 360])
+    await test.step(`${width} px`, async () => {
+      await page.setViewportSize({ width, height: 800 })
+      await waitForFrames(page, 6)
+      if (width === 360) await page.locator('.settings-toggle').click()
+      const controls = await page.locator('header :is(a, button, select, input):visible').all()
+      const boxes = some(await Promise.all(controls.map((control) => control.boundingBox())))
+      for (const control of controls) await expect(control).toBeInViewport({ ratio: 0.99 })
+      const overlapping = boxes.filter((a) =>
+        boxes.some(
+          (b) => a && b && a !== b && Math.abs(a.y - b.y) < 20 && a.x <= b.x && b.x < a.x + a.width - 1,
+        ),
+      )
+      expect(overlapping).toEqual([])
+      const labels = page.locator('.setting-slider label')
+      expect(await labels.evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth))).toEqual([
+        0, 0,
+      ])
+    })
+})
 
 test('the menu of protocols is as wide as the longest name', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 })

@@ -138,12 +138,6 @@ test('a program reads the five nodes on the screen, and a reload still opens wit
   expect(await call(page, 'state')).toMatchObject({ round: 6, nodes: { length: 5 } })
 })
 
-test('Break something opens on Kill while no node is selected', async ({ page }) => {
-  await openPage(page)
-  await page.getByRole('button', { name: 'Break something' }).click()
-  await expect(page.getByRole('dialog').locator('.fault').first()).toHaveText(/^Kill/)
-})
-
 test('at 400% zoom the nodes are in sight without scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 256 })
   await openPage(page, '/')
@@ -152,11 +146,13 @@ test('at 400% zoom the nodes are in sight without scrolling', async ({ page }) =
   expect(await page.evaluate(() => scrollY)).toBe(0)
 })
 
-test('opening a link shows no onboarding hint', async ({ page }) => {
+test('a link opens without an onboarding hint, and Break something then opens on Kill', async ({ page }) => {
   await openPage(page)
   await page.waitForLoadState('networkidle')
   await waitForFrames(page, 10)
   expect(await highlighted(page)).toBeNull()
+  await page.getByRole('button', { name: 'Break something' }).click()
+  await expect(page.getByRole('dialog').locator('.fault').first()).toHaveText(/^Kill/)
 })
 
 test('a member list is always there for screen readers, and opens when its node is selected', async ({
@@ -214,16 +210,15 @@ for (const viewport of [
   { width: 390, height: 844 },
   { width: 320, height: 568 },
 ])
-  test.describe(`on a phone, ${viewport.width} pixels wide`, () => {
-    test.use({ viewport })
-
-    test("a selected node's actions are within reach", async ({ page }) => {
-      await openPage(page, '/')
-      await loadTwelveNodes(page)
-      await call(page, 'step', 12)
-      await call(page, 'select', 2)
-      const kill = page.locator('aside').getByRole('button', { name: 'Kill n2' })
-      await expect(kill).toBeInViewport({ ratio: 1 })
-      await kill.click({ trial: true })
-    })
+  test(`on a phone, ${viewport.width} pixels wide, a selected node's actions are within reach`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    await openPage(page, '/')
+    await loadTwelveNodes(page)
+    await call(page, 'step', 12)
+    await call(page, 'select', 2)
+    const kill = page.locator('aside').getByRole('button', { name: 'Kill n2' })
+    await expect(kill).toBeInViewport({ ratio: 1 })
+    await kill.click({ trial: true })
   })

@@ -210,6 +210,8 @@ test('a presentation’s stage keeps its height when playback falls behind', asy
 test('Up and Down step a presentation, also after a click on a control that has a use for them', async ({
   page,
 }) => {
+  // An animated round takes seconds.
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await openPage(page, linkTo({ scenario: { nodes: 5 }, present: true }))
   const menu = page.locator('.control-bar select').first()
   const slider = page.locator('[data-setting="tFailMs"] input')

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -76,23 +77,22 @@ for (const { what, ...viewport } of [
   { what: 'a small phone', width: 360, height: 640 },
   { what: 'a phone held sideways', width: 844, height: 390 },
   { what: 'a small tablet', width: 744, height: 1133 },
-  { what: 'a tablet', width: 820, height: 1180 },
   { what: 'a large screen', width: 1920, height: 1080 },
+  ...atNight([{ what: 'a tablet', width: 820, height: 1180 }]),
 ])
-  test.describe(`on ${what}`, () => {
-    test.use({ viewport })
-
-    test('nothing overflows the page, and all playback controls are within reach', async ({ page }) => {
-      await openPage(page)
-      await playOut(page)
-      const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
-      expect(wide).toBeLessThanOrEqual(0)
-      for (const name of ['Rewind', 'Back one round', 'Play', 'Next round', 'Next step'])
-        await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 })
-      await expect(page.locator('.position')).toBeInViewport({ ratio: 1 })
-      await expect(page.getByRole('slider', { name: 'Position in the run' })).toBeInViewport()
-      expect(await violations(page)).toEqual([])
-    })
+  test(`on ${what} nothing overflows the page, and all playback controls are within reach`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    await openPage(page)
+    await playOut(page)
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
+    expect(wide).toBeLessThanOrEqual(0)
+    for (const name of ['Rewind', 'Back one round', 'Play', 'Next round', 'Next step'])
+      await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 })
+    await expect(page.locator('.position')).toBeInViewport({ ratio: 1 })
+    await expect(page.getByRole('slider', { name: 'Position in the run' })).toBeInViewport()
+    expect(await violations(page)).toEqual([])
   })
 
 test.describe('on a phone', () => {

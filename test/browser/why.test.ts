@@ -1,4 +1,5 @@
 /** The panel's sentences about one node's belief, and the path that goes with them. */
+import { combinations } from '../support/sample.ts'
 import { openShare } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
@@ -103,22 +104,18 @@ test('a user who kills a node without closing the guide gets all the sentences',
   await expect(page.locator('.why li').last()).toBeInViewport()
 })
 
-for (const locale of ['en', 'zh'])
-  for (const nodes of [5, 12])
-    test(`in ${locale}, a kill among ${nodes} nodes has its sentences, chart and detection time in view`, async ({
-      page,
-    }) => {
-      const scenario = { ...SCENARIO, nodes, actions: [{ at: 80, kind: 'kill', node: 3 }] }
-      await openPage(
-        page,
-        `/?locale=${locale}#run=${btoa(JSON.stringify({ scenario, tick: 186, rules: 8 }))}`,
-      )
-      await page.locator('.graph-node[data-node="3"]').press('Enter')
-      await expect(page.locator('.node-panel h2')).toHaveText('n3')
-      await expect(page.locator('.why li')).toHaveCount(4)
-      for (const part of ['.why', '.age-chart', '.trade-off'])
-        await expect(page.locator(part)).toBeInViewport({ ratio: 1 })
-    })
+for (const [locale, nodes] of combinations(['en', 'zh'], [12, 5]))
+  test(`in ${locale}, a kill among ${nodes} nodes has its sentences, chart and detection time in view`, async ({
+    page,
+  }) => {
+    const scenario = { ...SCENARIO, nodes, actions: [{ at: 80, kind: 'kill', node: 3 }] }
+    await openPage(page, `/?locale=${locale}#run=${btoa(JSON.stringify({ scenario, tick: 186, rules: 8 }))}`)
+    await page.locator('.graph-node[data-node="3"]').press('Enter')
+    await expect(page.locator('.node-panel h2')).toHaveText('n3')
+    await expect(page.locator('.why li')).toHaveCount(4)
+    for (const part of ['.why', '.age-chart', '.trade-off'])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 1 })
+  })
 
 test('a printed legend is whole, and does not refer to the panel', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 900 })
