@@ -6,6 +6,7 @@ import { buildFileIfNeeded, oneFile } from '../../scripts/build/build-page.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { openShare } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForFrames } from './frames.ts'
 
 /** The embedding script from the docs. */
 const documented = (): string => {
@@ -17,6 +18,9 @@ const documented = (): string => {
 
 /** The beliefs of twelve nodes about a dead one, which has no belief about itself. */
 const GIVEN_UP = /^((stale|removed|unknown) ?){12}$/
+
+/** Each node starts a worker, so a small cluster opens sooner. */
+const SMALL_RUN = `#run=${btoa('{"scenario":{"nodes":3}}')}`
 
 let server: Server
 let answer = ''
@@ -35,17 +39,7 @@ const host = async (page: Page, frame: string, script = documented()) => {
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
 }
 
-test("a host page steps the run, kills a node and reads the other nodes' beliefs", async ({
-  page,
-  baseURL,
-}) => {
-  await host(page, `src="${baseURL}?embed=1" width="900" height="300"`)
-  await expect(page.locator('output')).toHaveText(GIVEN_UP)
-  // The frame has grown to the height that the page requested.
-  await expect(page.locator('iframe')).toHaveAttribute('height', '558')
-})
-
-test('a host page can also control a sandboxed frame that only allows scripts', async ({ page }) => {
+test('a host page can control a sandboxed frame that only allows scripts', async ({ page }) => {
   expect(buildFileIfNeeded()).toBe(true)
   await host(page, 'sandbox="allow-scripts" src="/file" width="900" height="500"')
   await expect(page.locator('output')).toHaveText(GIVEN_UP)
@@ -86,12 +80,15 @@ test('a host page’s act stops following the link’s update, and its undo resu
   expect(await linked()).toMatchObject({ followed })
 })
 
-test('after a backlog of PINGs every port answers, and the first and the last receive events', async ({
+test('a host page controls the run, and after a backlog of PINGs every port answers', async ({
   page,
   baseURL,
 }) => {
-  await host(page, `src="${baseURL}?embed=1" width="900" height="500"`)
+  await host(page, `src="${baseURL}?embed=1" width="900" height="300"`)
   await expect(page.locator('output')).toHaveText(GIVEN_UP)
+  // The frame has grown to the height that the page requested.
+  await expect(page.locator('iframe')).toHaveAttribute('height', '558')
+
   const backlog = 30
   // The second time, the host connects again while the first backlog's ports still receive events.
   for (const connection of ['first', 'second']) {
@@ -257,9 +254,11 @@ test('the URL sets the hidden parts, the language and the theme', async ({ page 
 })
 
 test('at any frame width the timeline fills its row and a fault can be injected', async ({ page }) => {
+  await page.setViewportSize({ width: 374, height: 496 })
+  await openPage(page, '/?embed=1&hide=panel')
   for (const width of [374, 800, 1000, 1200]) {
     await page.setViewportSize({ width, height: 496 })
-    await openPage(page, '/?embed=1&hide=panel')
+    await waitForFrames(page, 2)
     const place = await page.locator('.timeline-place').boundingBox()
     // It shares the row with the playback controls, and takes all that they leave.
     expect(place.x + place.width, `of ${width} px`).toBeGreaterThan(width - 30)
@@ -269,7 +268,7 @@ test('at any frame width the timeline fills its row and a fault can be injected'
 })
 
 test('the embed code from Share contains the current run', async ({ page }) => {
-  await openPage(page)
+  await openPage(page, `/${SMALL_RUN}`)
   await call(page, 'step', 6)
   await openShare(page, 'Embed')
   await page.getByLabel('Width').fill('600')
@@ -293,7 +292,7 @@ test('an embedded page links to its full form, unless its address names a run or
   const [full] = await Promise.all([page.context().waitForEvent('page'), link.click()])
   await expect(full.getByRole('link', { name: 'Lessons' })).toBeVisible()
   await full.close()
-  for (const address of [`/?embed=1#run=${btoa('{"scenario":{}}')}`, '/?embed=1&lesson=rumour', '/']) {
+  for (const address of [`/?embed=1${SMALL_RUN}`, '/?embed=1&lesson=rumour', '/']) {
     await openPage(page, address)
     await expect(link).toHaveCount(0)
   }

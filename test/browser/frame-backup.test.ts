@@ -54,23 +54,21 @@ async function expectRestored(frame: Frame, digest: string): Promise<void> {
   await expect.poll(() => call(frame, 'digest')).toBe(digest)
 }
 
-test('a frame opens its host’s run, and restores the branches on request', async ({ page }) => {
+test('a frame opens its host’s run, and offers the branches after each crash until they are discarded', async ({
+  page,
+}) => {
   await crashOnReload(page)
   await openHost(page, FRAME)
   const digest = await branchOff(await frameAt(page), 3)
   await page.reload()
-  const frame = await frameAt(page)
-  await expect(offerIn(frame)).toBeVisible()
-  expect(await call(frame, 'state')).toMatchObject({ tick: 0 })
-  await expectRestored(frame, digest)
-  await expect(frame.getByRole('alert')).toHaveCount(0)
+  const restored = await frameAt(page)
+  await expect(offerIn(restored)).toBeVisible()
+  expect(await call(restored, 'state')).toMatchObject({ tick: 0 })
+  await expectRestored(restored, digest)
+  await expect(restored.getByRole('alert')).toHaveCount(0)
   await expect.poll(() => backups(page)).toMatchObject([{ digest, takes: { length: 2 } }])
-})
 
-test('an offer outlasts a second crash, until it is discarded', async ({ page }) => {
-  await crashOnReload(page)
-  await openHost(page, FRAME)
-  const digest = await branchOff(await frameAt(page), 3)
+  // An offer that is left unanswered outlasts the next crash.
   await page.reload()
   await expect(offerIn(await frameAt(page))).toBeVisible()
   await page.reload()
@@ -108,13 +106,25 @@ test('frames with the same link keep their own backups, and do not offer those o
   await expect.poll(killed).toEqual([[undefined, 3, undefined, 4]])
 })
 
-test('a frame that reloads itself restores its run unasked, and keeps its backup', async ({ page }) => {
+test('a frame that reloads itself restores its run unasked, and its backup stays until another is written', async ({
+  page,
+}) => {
   await openHost(page, FRAME)
   const first = await frameAt(page)
   const digest = await branchOff(first, 3)
   await Promise.all([page.waitForEvent('framenavigated'), first.evaluate(() => location.reload())])
   await expectNoOffer(await frameAt(page))
   await expect.poll(() => call(first, 'digest')).toBe(digest)
+
+  // The next frame restores the backup, but cannot write its own.
+  await page.reload()
+  const frame = await frameAt(page)
+  await frame.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('The quota has been exceeded.', 'QuotaExceededError')
+    }
+  })
+  await expectRestored(frame, digest)
   await page.reload()
   await expectRestored(await frameAt(page), digest)
 })
@@ -132,21 +142,6 @@ test('a reload of the host keeps a change that was made just before it', async (
   await call(frame, 'step', 2)
   const digest = await call(frame, 'digest')
   expect(await backups(page)).toEqual([])
-  await page.reload()
-  await expectRestored(await frameAt(page), digest)
-})
-
-test('a restored backup stays until the frame has been able to write its own', async ({ page }) => {
-  await openHost(page, FRAME)
-  const digest = await branchOff(await frameAt(page), 3)
-  await page.reload()
-  const frame = await frameAt(page)
-  await frame.evaluate(() => {
-    Storage.prototype.setItem = () => {
-      throw new DOMException('The quota has been exceeded.', 'QuotaExceededError')
-    }
-  })
-  await expectRestored(frame, digest)
   await page.reload()
   await expectRestored(await frameAt(page), digest)
 })

@@ -8,7 +8,7 @@ import sirv from 'sirv'
 import { serve } from '../../scripts/testing/serve-page.mjs'
 import { openExperimentForm, showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
-import { call, expect, loadTwelveNodes, openPage, type Page, test, unwatched } from './fixture.ts'
+import { call, expect, openPage, type Page, test, unwatched } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -23,8 +23,7 @@ const kept = (page: Page) =>
 test('after one visit the whole page works without its server', async ({ page }) => {
   const server = await serve({ port: 0 })
   const [url = ''] = server.urls
-  await openPage(page, url)
-  await loadTwelveNodes(page)
+  await openPage(page, `${url}#run=${btoa('{"scenario":{}}')}`)
   await call(page, 'step', 9)
   const link = await call(page, 'link')
   const digest = await call(page, 'digest')
@@ -229,7 +228,7 @@ unwatched('an open tab keeps its files through failed and later updates', async 
 })
 
 test('the page can be installed as an app', async ({ page }) => {
-  await openPage(page)
+  await openPage(page, '/')
   const session = await page.context().newCDPSession(page)
   const { errors, data } = await session.send('Page.getAppManifest')
   expect(errors).toEqual([])

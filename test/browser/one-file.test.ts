@@ -4,6 +4,7 @@ import type { Frame, Page } from '@playwright/test'
 import { buildFileIfNeeded, oneFile } from '../../scripts/build/build-page.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { scenarioOf } from '../support/play.ts'
+import { atNight } from '../support/sample.ts'
 import { digestFromStart } from '../support/small-run.ts'
 import { openShare, showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
@@ -36,14 +37,6 @@ const places = [
     },
   },
   {
-    where: 'in a frame',
-    open: async (page: Page) => {
-      await serveFramed(page, '')
-      await page.goto(HOST)
-      return page.frames()[1] as Frame
-    },
-  },
-  {
     where: 'in a frame that may do nothing but run scripts',
     open: async (page: Page) => {
       await serveFramed(page, 'sandbox="allow-scripts"')
@@ -51,6 +44,16 @@ const places = [
       return page.frames()[1] as Frame
     },
   },
+  ...atNight([
+    {
+      where: 'in a frame',
+      open: async (page: Page) => {
+        await serveFramed(page, '')
+        await page.goto(HOST)
+        return page.frames()[1] as Frame
+      },
+    },
+  ]),
 ]
 
 for (const { where, open } of places)

@@ -79,12 +79,15 @@ async function sendAwayAndBack(page, text) {
   await expect.poll(() => textOf(page.frames()[1].url())).toContain(text)
 }
 
-test('an opener gets a port only if it has the page’s origin', async ({ page, baseURL }) => {
+test('another origin gets no port as an opener, and no stored script from a frame until the user has used it', async ({
+  page,
+  baseURL,
+}) => {
   await writeInLab(page)
   const [own] = await Promise.all([page.waitForEvent('popup'), openAsHost(page, '/?at=lab', 'window')])
   await expect(own.locator('.cm-content')).toContainText(SECRET)
-  const send = await connect(page)
-  expect(textOf((await send('link')).answer)).toContain(SECRET)
+  const sendToOwn = await connect(page)
+  expect(textOf((await sendToOwn('link')).answer)).toContain(SECRET)
   await own.close()
 
   await page.goto(otherOrigin())
@@ -103,11 +106,8 @@ test('an opener gets a port only if it has the page’s origin', async ({ page, 
       }),
   )
   expect(firstReply).toBe('seen')
-})
+  await lab.close()
 
-test('a frame gives its host no stored script until the user has used it', async ({ page, baseURL }) => {
-  await writeInLab(page)
-  await page.goto(otherOrigin())
   await openAsHost(page, `${baseURL}?at=lab`, 'frame')
   const editor = page.frameLocator('iframe').locator('.cm-content')
   await expect(editor).toContainText(SECRET)

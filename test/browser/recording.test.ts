@@ -2,8 +2,13 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { BufferSource, Input, WEBM } from 'mediabunny'
+import { writeLink } from '../../src/session/share/link.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { openShare } from './controls.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
+
+const fragmentOf = (scenario: object): string =>
+  writeLink('run', JSON.stringify({ scenario, rules: RULES_EDITION }))
 
 const tickOf = async (page: Page): Promise<number> => (await call(page, 'state')).tick
 
@@ -12,8 +17,8 @@ async function press(page: Page, key: string): Promise<void> {
 }
 
 test('stepping back shows the same frames as stepping forward', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { params: { tFailMs: 1000 }, actions: [{ kind: 'kill', node: 4, at: 135 }] })
+  const scenario = { params: { tFailMs: 1000 }, actions: [{ kind: 'kill', node: 4, at: 135 }] }
+  await openPage(page, `/${fragmentOf(scenario)}`)
   // Round 16 has a keyframe.
   await call(page, 'step', 10)
   const digests: string[] = []
@@ -108,8 +113,7 @@ test('acting in the past keeps the previous run as a branch that can be selected
 })
 
 test('a saved file opens elsewhere on the same frame, by button and by drop', async ({ page, browser }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 7, seed: 99 })
+  await openPage(page, `/${fragmentOf({ nodes: 7, seed: 99 })}`)
   await call(page, 'step', 12)
   await call(page, 'act', { kind: 'kill', node: 2 })
   await call(page, 'seek', 333)
@@ -247,8 +251,7 @@ test('a video is saved even if the worker that adds its duration fails', async (
 })
 
 test('evicted rounds are identical when they are viewed again', async ({ page }) => {
-  await openPage(page, '/?budget=1')
-  await call(page, 'load', { nodes: 24, seed: 5 })
+  await openPage(page, `/?budget=1${fragmentOf({ nodes: 24, seed: 5 })}`)
   await call(page, 'seek', 100)
   const digest = await call(page, 'digest')
   const frame = await call(page, 'frame')

@@ -5,6 +5,8 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { showPage } from './controls.ts'
 import { call, crashOnReload, expect, openPage, type Page, test, unwatched } from './fixture.ts'
 
+const fragmentWith = (nodes: number) => `#run=${btoa(JSON.stringify({ scenario: { nodes } }))}`
+
 const branches = (page: Page) =>
   page.evaluate(() => JSON.parse(sessionStorage.getItem('gossip-playground-left') ?? '{}').file ?? '')
 
@@ -43,7 +45,9 @@ const loadAgain = async (page: Page) => {
   await expect(page.locator('.position b'), 'the cluster has started').toBeVisible()
 }
 
-test('a reload restores everything, including other branches', async ({ page }) => {
+test('a reload restores everything, including other branches, whose buttons are on one line', async ({
+  page,
+}) => {
   await openPage(page)
   await branchOff(page)
   const before = { digest: await call(page, 'digest'), state: await call(page, 'state') }
@@ -57,11 +61,7 @@ test('a reload restores everything, including other branches', async ({ page }) 
     await expect.poll(() => call(page, 'digest')).toBe(before.digest)
   }
   expect(JSON.parse(await branches(page)).takes).toHaveLength(2)
-})
 
-test('the buttons of a branch are on one line', async ({ page }) => {
-  await openPage(page)
-  await branchOff(page)
   await page.locator('.branches-button').click()
   const buttons = page.locator('.branch:not(.current) button')
   await expect(buttons).toHaveCount(2)
@@ -228,8 +228,7 @@ test('a link stays in the URL until its moment is reached, and leads there after
 })
 
 test('another link in the same tab opens its run, and keeps the others as branches', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 5 })
+  await openPage(page, `/${fragmentWith(5)}`)
   await call(page, 'step', 4)
   const link = await call(page, 'link')
   await call(page, 'load', { nodes: 9 })
@@ -243,14 +242,10 @@ test('another link in the same tab opens its run, and keeps the others as branch
 })
 
 test('a link that is entered before the page listens for links is opened', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', { nodes: 7 })
-  const link = await call(page, 'link')
-  await page.goto('about:blank')
   const held = new Promise<Route>((resolve) => void page.route('**/assets/en-*.js', resolve, { times: 1 }))
-  await page.goto(link.split('#')[0], { waitUntil: 'commit' })
+  await page.goto('/', { waitUntil: 'commit' })
   const request = await held
-  await page.evaluate((url) => location.assign(url), link)
+  await page.evaluate((url) => location.assign(url), fragmentWith(7))
   await request.continue()
   await expect(page.locator('.graph-node')).toHaveCount(7)
 })

@@ -120,8 +120,8 @@ test('once the reader uses a lesson, it has the clicker until Escape', async ({ 
   await expect.poll(() => frame.evaluate(async () => (await window.playground.state()).playing)).toBe(true)
   await page.keyboard.press('Escape')
   await page.locator('input').focus()
-  // The run plays on to its answer, which would move the focus to the card.
-  await frame.evaluate(() => window.playground.seek(10_000))
+  // The run plays on to its answer, which would move the focus to the card. That is at tick 800.
+  await frame.evaluate(() => window.playground.seek(1000))
   await expect(frame.locator('.page')).toHaveAttribute('data-phase', 'stopped')
   await expect(page.locator('input')).toBeFocused()
 })

@@ -95,19 +95,10 @@ test('with full storage the page says so, offers a download and asks before leav
   await expect(page.getByText('Your script stays in this browser')).toBeVisible()
 })
 
-test('an editor that was hidden shows what another tab typed meanwhile', async ({ page, context }) => {
-  const other = await context.newPage()
-  for (const tab of [page, other]) await openEditor(tab)
-  await showPage(page, 'lessons')
-  await expect(editorOf(page)).toBeHidden()
-  await type(other, '// meanwhile\n')
-  await showPage(page, 'playground')
-  await expect(editorOf(page)).toContainText('// meanwhile')
-  await type(page, '// later\n')
-  await expect(editorOf(other)).toContainText('// later// meanwhile')
-})
-
-test('following another tab moves neither the focus nor the cursor', async ({ page, context }) => {
+test('following another tab moves neither the focus nor the cursor, and a hidden editor catches up', async ({
+  page,
+  context,
+}) => {
   const other = await context.newPage()
   for (const tab of [page, other]) await openEditor(tab)
   await type(page, '// one\n// two')
@@ -122,6 +113,15 @@ test('following another tab moves neither the focus nor the cursor', async ({ pa
   await expect(page.locator('.cm-editor')).toHaveClass(/cm-focused/)
   await page.keyboard.insertText(' and a half')
   await expect(editorOf(page)).toContainText('// two and a half')
+  await expect(editorOf(other)).toContainText('// two and a half')
+
+  await showPage(page, 'lessons')
+  await expect(editorOf(page)).toBeHidden()
+  await type(other, '// meanwhile\n')
+  await showPage(page, 'playground')
+  await expect(editorOf(page)).toContainText('// meanwhile')
+  await type(page, '// later\n')
+  await expect(editorOf(other)).toContainText('// later// meanwhile')
 })
 
 test('a replaced version is offered only beside an editor, and stays dismissed', async ({ page }) => {
@@ -196,6 +196,7 @@ test('without storage, an embedded lesson warns once, and holds up its host only
   const [, frame] = page.frames()
   const click = (name: string) => frame.getByRole('button', { name }).click()
   await click('Run without a prediction')
+  await skipToAnswer(frame)
   await expect(frame.getByRole('alert')).toContainText('Your work is not saved')
   await click('Dismiss')
   for (const name of ['Why?', 'Continue']) await click(name)
