@@ -109,7 +109,8 @@ test.describe('on a phone', () => {
     expect(await violations(page)).toEqual([])
     await page.getByRole('radio').first().check()
     await page.getByRole('button', { name: 'Run it' }).click()
-    const result = await page.locator('.lesson-happened').textContent({ timeout: 30_000 })
+    await skipToAnswer(page)
+    const result = await page.locator('.lesson-happened').textContent()
     await expectInSight(page.locator('.lesson-reply'))
 
     await page.goto('/?page=lessons')

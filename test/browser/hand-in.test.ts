@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { writeLink } from '../../src/session/share/link.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-test.use({ sharesContext: false, permissions: ['clipboard-read', 'clipboard-write'] })
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const slider = (page: Page) => page.getByRole('slider', { name: 'Your prediction' })

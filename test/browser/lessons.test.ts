@@ -151,9 +151,14 @@ test.describe('a lesson', () => {
       const { tick } = await call(page, 'state')
       await waitForFrames(page, 20)
       expect(await call(page, 'state'), 'the run is paused').toMatchObject({ tick })
+      const button = await skip.elementHandle()
       await skip[press]()
       await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
       expect((await call(page, 'state')).tick).toBeGreaterThan(tick)
+      expect(
+        await button?.evaluate((element) => element.isConnected),
+        'the button disappears instead of becoming the one that leaves the answer',
+      ).toBe(false)
     })
 
   for (const { name, load } of LESSONS.filter(({ name }) => name in PLAYED))
@@ -205,18 +210,6 @@ test.describe('a lesson', () => {
       const { nodes, seed } = scenarioOf(pictured.scenario)
       await expect(page.locator('.chip')).toHaveText(new RegExp(`\\D${nodes} 个节点.* ${seed}$`))
     })
-})
-
-test('the skip button disappears with its run instead of becoming the button that leaves the answer', async ({
-  page,
-}) => {
-  await openPage(page, '/?lesson=clock')
-  // Grab the button as soon as it appears, so that the run cannot finish first.
-  const skip = page.waitForFunction((selector) => document.querySelector(selector), SKIP)
-  await page.locator('.lesson-foot .quiet').click()
-  const button = await skip
-  await skipRun(page)
-  expect(await button.evaluate((element) => element?.isConnected)).toBe(false)
 })
 
 test('a lesson shows no picture until it has the one that its text describes', async ({ page }) => {

@@ -1,5 +1,6 @@
 /** On a phone every question is read, answered and resolved below its picture, without scrolling. On a laptop the explanation fits too. */
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Locator } from '@playwright/test'
 import { fillFigures } from '../../src/features/course/lesson-text.ts'
 import { LESSONS } from '../../src/features/course/registry.ts'
@@ -32,6 +33,19 @@ async function expectInSight(elements: Locator): Promise<void> {
       }),
     )
   await expect.poll(covered, 'what is out of sight').toEqual([])
+}
+
+/** Longer than the pause within a double tap. */
+const DOUBLE_TAP_MS = 500
+
+/** Returns a function that taps a button. Unlike `tapAgain`, it counts the time since its last tap as part of the pause. */
+function tapperOf(button: Locator): () => Promise<void> {
+  let pause = Promise.resolve()
+  return async () => {
+    await pause
+    await button.tap()
+    pause = sleep(DOUBLE_TAP_MS)
+  }
 }
 
 for (const language of LANGUAGES)
@@ -93,6 +107,7 @@ for (const language of LANGUAGES)
         const t = await loadMessages(language)
         const stage = page.locator('main')
         const prime = page.locator('.lesson-foot .prime')
+        const tapPrime = tapperOf(prime)
         const scene = page.locator('.lesson-scene')
         const heading = page.locator('.lesson-place > h2')
         const inputs = page.locator(INPUTS)
@@ -110,13 +125,13 @@ for (const language of LANGUAGES)
           const box = await stage.boundingBox()
           expect(box?.height).toBeGreaterThan(300)
 
-          await tapAgain(prime)
+          await tapPrime()
           await expect(heading).toHaveText(text.question)
           await expectInSight(heading.or(inputs).or(prime))
           for (const input of form.kind === 'order' ? await inputs.all() : [inputs.last()]) await input.tap()
           expect(await stage.boundingBox(), 'while answering').toEqual(box)
 
-          await prime.tap()
+          await tapPrime()
           await expect(skip.or(result)).toBeVisible()
           // A short run may have ended already.
           await skip.evaluateAll(([button]: HTMLElement[]) => button?.click())
@@ -126,11 +141,11 @@ for (const language of LANGUAGES)
           expect(await stage.boundingBox(), 'with the result').toEqual(box)
           await expect.poll(() => illegibleTexts(page)).toEqual([])
 
-          await tapAgain(prime)
+          await tapPrime()
           await expectInSight(stage.or(page.locator(BOTH_ANSWERS)).or(page.locator('.lesson-why h3')))
           await expect(page.locator('.lesson-why')).toContainText(text.why)
           expect(await stage.boundingBox(), 'with the explanation').toEqual(box)
-          if (at < questions.length - 1) await tapAgain(prime)
+          if (at < questions.length - 1) await tapPrime()
         }
       })
   })

@@ -1,7 +1,7 @@
 import { showPractice } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-test.use({ sharesContext: false, permissions: ['clipboard-read', 'clipboard-write'] })
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 const button = (page: Page, name: string) => page.locator('.lesson').getByRole('button', { name })
 
@@ -9,6 +9,16 @@ async function openExercise(page: Page, lesson: string, step: number): Promise<v
   await openPage(page, `/?lesson=${lesson}&at=${step}-ask`)
   await expect(page.getByRole('heading', { name: 'Your turn' })).toBeVisible()
   await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
+}
+
+/** Lets the page find what an earlier release has stored. A reload keeps what the page has made of it. */
+async function storeEarlier(page: Page, name: string, value: object): Promise<void> {
+  await page.addInitScript(
+    ([key, text]) => {
+      if (localStorage.getItem(key) === null) localStorage.setItem(key, text)
+    },
+    [`gossip-playground-${name}`, JSON.stringify(value)] as const,
+  )
 }
 
 async function copyAnswers(page: Page): Promise<string> {
@@ -45,9 +55,15 @@ test('a skipped task is reported, and can still be done', async ({ page }) => {
   expect(await copyAnswers(page)).toMatch(/You have done the task\.$/)
 })
 
-test('a wrong number does not finish the lesson, and the right one does', async ({ page }) => {
+test('a long answer is kept whole, and only the right number finishes the lesson', async ({ page }) => {
   await openExercise(page, 'rumour', 3)
-  const field = page.getByRole('textbox', { name: 'Your answer' })
+  const [field, text] = [page.getByRole('textbox', { name: 'Your answer' }), 'many rounds '.repeat(60)]
+  await field.focus()
+  await page.keyboard.insertText(text)
+  await field.press('PageUp')
+  await expect(field, 'PageUp stays in the field').toBeFocused()
+  await expect(field).toHaveValue(text)
+
   await call(page, 'step', 10)
   for (const [answer, reply] of [
     ['500', 'too high'],
@@ -103,9 +119,7 @@ test('a free answer is followed by the model answer', async ({ page }) => {
 test('a yes or no that an earlier release stored as free text is kept, and finishes the lesson', async ({
   page,
 }) => {
-  await openPage(page)
-  const record = JSON.stringify({ savedAt: 1, answers: [null, null], practice: 'I doubt it' })
-  await page.evaluate((text) => localStorage.setItem('gossip-playground-answered-clock', text), record)
+  await storeEarlier(page, 'answered-clock', { savedAt: 1, answers: [null, null], practice: 'I doubt it' })
   await openExercise(page, 'clock', 3)
   await expect(page.getByRole('textbox', { name: 'Your answer' })).toHaveValue('I doubt it')
   await expect(page.locator('.lesson').getByRole('radio')).toHaveCount(0)
@@ -119,16 +133,6 @@ test('a skip outlasts a reload', async ({ page }) => {
   await button(page, 'Skip the task').click()
   await openExercise(page, 'rumour', 3)
   expect(await copyAnswers(page)).toMatch(/You skipped the task in “Your turn”\.$/)
-})
-
-test('a long answer is kept whole, and PageUp stays in its field', async ({ page }) => {
-  await openExercise(page, 'rumour', 3)
-  const [field, text] = [page.getByRole('textbox', { name: 'Your answer' }), 'many rounds '.repeat(60)]
-  await field.focus()
-  await page.keyboard.insertText(text)
-  await field.press('PageUp')
-  await expect(field).toBeFocused()
-  await expect(field).toHaveValue(text)
 })
 
 test('a task is done by the student’s actions', async ({ page }) => {
@@ -159,8 +163,7 @@ test('a written answer outlasts a reload, and is handed in', async ({ page }) =>
 test('a lesson that an earlier release stored as finished stays so, and is not called skipped', async ({
   page,
 }) => {
-  await openPage(page)
-  await page.evaluate(() => localStorage.setItem('gossip-playground-lessons', '["rumour"]'))
+  await storeEarlier(page, 'lessons', ['rumour'])
   await openExercise(page, 'rumour', 3)
   expect(await copyAnswers(page)).toMatch(/Your turn\n.*\nNo answer is recorded\.$/)
   await call(page, 'step', 10)
@@ -174,9 +177,10 @@ test('a lesson that an earlier release stored as finished stays so, and is not c
 test('an answer to an earlier version of a question is shown with the result, and copied', async ({
   page,
 }) => {
-  await openPage(page)
-  const record = JSON.stringify({ savedAt: 1, answers: [null, { guess: [0], figures: null }] })
-  await page.evaluate((text) => localStorage.setItem('gossip-playground-answered-learning', text), record)
+  await storeEarlier(page, 'answered-learning', {
+    savedAt: 1,
+    answers: [null, { guess: [0], figures: null }],
+  })
   const note = /earlier version of the question.*You said/s
   await page.goto('/?lesson=learning&at=2-reveal')
   await expect(page.locator('.lesson')).toContainText(note)
@@ -185,9 +189,12 @@ test('an answer to an earlier version of a question is shown with the result, an
 })
 
 test('the slider finds the pause, and the answer to the task before it is kept', async ({ page }) => {
-  await openPage(page)
-  const record = JSON.stringify({ savedAt: 1, answers: [null], practice: 'no', practiceVersion: 2 })
-  await page.evaluate((text) => localStorage.setItem('gossip-playground-answered-pause', text), record)
+  await storeEarlier(page, 'answered-pause', {
+    savedAt: 1,
+    answers: [null],
+    practice: 'no',
+    practiceVersion: 2,
+  })
   await openExercise(page, 'pause', 2)
   await expect(button(page, 'Finish')).toBeDisabled()
   await page.getByRole('slider', { name: 'Pause' }).fill('6000')
