@@ -1,10 +1,7 @@
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { setSpeed, showView, startComparing } from './controls.ts'
-import { call, expect, loadTwelveNodes, openPage, type Page, test } from './fixture.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+import { call, expect, linkTo, loadTwelveNodes, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const cells = (page: Page, label: string) => page.getByRole('row', { name: label }).getByRole('cell')

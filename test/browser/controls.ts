@@ -1,5 +1,6 @@
 /** The controls that are behind a menu. They are found by position, so that this works in any language. */
-import { expect, type Frame, type Page } from '@playwright/test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect, type Frame, type Locator, type Page } from '@playwright/test'
 import { SPEEDS } from '../../src/session/player/player-state.ts'
 
 export const MENU_VIEWS = ['spread', 'code', 'table']
@@ -100,4 +101,14 @@ const DOUBLE_TAP_MS = 500
 export async function tapAgain(control) {
   await control.page().waitForTimeout(DOUBLE_TAP_MS)
   await control.tap()
+}
+
+/** Returns a function that taps a button. Unlike `tapAgain`, it counts the time since its last tap as part of the pause. */
+export function tapperOf(button: Locator): () => Promise<void> {
+  let pause = Promise.resolve()
+  return async () => {
+    await pause
+    await button.tap()
+    pause = sleep(DOUBLE_TAP_MS)
+  }
 }

@@ -1,11 +1,8 @@
 /** Split, Heal and the other faults are within reach, and their controls leave the nodes in sight. */
 
 import { readLink } from '../../src/session/share/link.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { atNight } from '../support/sample.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+import { call, expect, linkTo, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const actionsOf = async (page: Page) => readLink(await call(page, 'link')).value.scenario.actions

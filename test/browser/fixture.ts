@@ -1,5 +1,6 @@
 import { type ConsoleMessage, expect, type Page, test as plain, type WebError } from '@playwright/test'
 import type { Playground } from '../../src/app/api/api.ts'
+import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { some } from '../support/some.ts'
 import { test as base } from './shard-limit.ts'
 
@@ -64,6 +65,10 @@ export const test = base.extend<{ readonly watched: undefined }>({
 
 /** The URL of the scenario with all defaults, which differs from the opening scenario. */
 const USUAL = `/#run=${btoa('{"scenario":{}}')}`
+
+/** Opening this costs less than opening the page and then loading the scenario. */
+export const linkTo = (scenario: object) =>
+  `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 /** Opens the page, and waits until its nodes run or, on Lessons and Experiments, until they show. */
 export async function openPage(page: Page, address = USUAL): Promise<void> {

@@ -1,8 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
-import { call, expect, openPage, test } from './fixture.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+import { call, expect, linkTo, openPage, test } from './fixture.ts'
 
 const bar = (page: Page, name: RegExp): Locator =>
   page.getByRole('group', { name: 'Scheduled' }).getByRole('button', { name })

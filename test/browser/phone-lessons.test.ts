@@ -1,13 +1,12 @@
 /** On a phone every question is read, answered and resolved below its picture, without scrolling. On a laptop the explanation fits too. */
 
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Locator } from '@playwright/test'
 import { fillFigures } from '../../src/features/course/lesson-text.ts'
 import { LESSONS } from '../../src/features/course/registry.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { combinations } from '../support/sample.ts'
-import { tapAgain } from './controls.ts'
+import { tapAgain, tapperOf } from './controls.ts'
 import { call, expect, test, waitForTypeface } from './fixture.ts'
 import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 import { outcomeOf } from './lesson-outcome.ts'
@@ -33,19 +32,6 @@ async function expectInSight(elements: Locator): Promise<void> {
       }),
     )
   await expect.poll(covered, 'what is out of sight').toEqual([])
-}
-
-/** Longer than the pause within a double tap. */
-const DOUBLE_TAP_MS = 500
-
-/** Returns a function that taps a button. Unlike `tapAgain`, it counts the time since its last tap as part of the pause. */
-function tapperOf(button: Locator): () => Promise<void> {
-  let pause = Promise.resolve()
-  return async () => {
-    await pause
-    await button.tap()
-    pause = sleep(DOUBLE_TAP_MS)
-  }
 }
 
 for (const language of LANGUAGES)

@@ -1,8 +1,5 @@
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { showView } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+import { call, expect, linkTo, openPage, test } from './fixture.ts'
 
 test('a size that is too large for relay opens with gossip, and says why', async ({ page }) => {
   await openPage(page, linkTo({ nodes: 5, params: { spread: 'relay' } }))

@@ -1,14 +1,11 @@
 /** Every view shows the stage's step. */
 
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
 import { ONE_OF_EACH_KIND } from '../support/every-protocol.ts'
 import { IS_NIGHTLY } from '../support/sample.ts'
 import { showView, VIEW_NAMES } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 /** The nodes that a view highlights. */
 async function nodesIn(page, view) {

@@ -2,11 +2,8 @@
 
 import { withLargeClusters } from '../../src/session/samples/limits.ts'
 import { readFragment } from '../../src/session/share/link.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { PAGE_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+import { call, expect, linkTo, openPage, type Page, test } from './fixture.ts'
 
 test.use({ maxShards: null })
 

@@ -4,11 +4,8 @@ import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { openShare, showView } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+import { call, expect, linkTo, openPage, test } from './fixture.ts'
 
 test('a node’s next timestamp is followed from its creation, also through a link', async ({
   page,

@@ -1,12 +1,9 @@
 /** Views of one run: single or side by side. */
 
 import type { Page } from '@playwright/test'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { showView, toggleSecondView } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
-
-const linkTo = (scenario: object) => `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
 
 const phone = { width: 390, height: 844 }
 
