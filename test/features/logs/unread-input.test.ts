@@ -39,6 +39,7 @@ test.each([
   '2026/3/4 下午 2:00:00',
   'date=2026-03-04 time=14:00:00',
   '04.03. 14:00:00',
+  'paź  4 14:00:00',
   'de març 04 14:00:00',
   'Thg 10 04 14:00:00',
   'ต.ค. 04 14:00:00',
@@ -48,6 +49,16 @@ test.each([
 ])('the date of %s is refused', async (time) =>
   expect(await eventsIn(outage(time, time))).toEqual({ code: 'unread-date', file: 'a.log', line: 1 }),
 )
+
+test.each([
+  ['Okt  4', 'Okt  6'],
+  ['Okt  9', 'Okt 11'],
+  ['Okt 4', 'Okt 6'],
+  ['sept  04', 'sept  06'],
+])('%s is two days before %s', async (first, second) => {
+  const [start, end] = await eventsIn(outage(`${first} 14:00:00`, `${second} 14:00:00`))
+  expect(end.timeMs - start.timeMs).toBe(48 * 3_600_000)
+})
 
 test.each(['2026-03-04, 14:00:00', '2026-03-04\t14:00:00', '[2026-03-04] [14:00:00]'])(
   'the date of %s is read',
@@ -75,7 +86,7 @@ test.each([
   expect(await eventsIn(text)).toEqual({ code: 'binary-match', file: 'a.log', line: 3 })
 })
 
-test('another complaint of grep is no obstacle', async () => {
-  const text = `${outage('Oct 30 14:00:00', 'Oct 30 15:00:00')}\n\ngrep: /usr/bin: Is a directory`
+test.each(['/usr/bin', 'binaries'])('a complaint of grep about %s is no obstacle', async (folder) => {
+  const text = `${outage('Oct 30 14:00:00', 'Oct 30 15:00:00')}\n\ngrep: ${folder}: Is a directory`
   expect(await eventsIn(text)).toHaveLength(2)
 })

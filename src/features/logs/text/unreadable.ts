@@ -11,7 +11,7 @@ const TRANSLATED_BINARY_MATCH = /[ :]bin[aäá]|двоичн|\u4e8c[\u8fdb\u9032
 /** Whether grep says that it has left out a file's matches from there on. */
 export const isBinaryMatch = (line: string): boolean =>
   line.startsWith('grep: ')
-    ? TRANSLATED_BINARY_MATCH.test(line)
+    ? TRANSLATED_BINARY_MATCH.test(line.slice(line.lastIndexOf(':')))
     : line.includes('inary file ') && BINARY_MATCH.test(line)
 
 const UNINDENTED = /^ ?(?!\{")\S/

@@ -72,12 +72,12 @@ const DATES = [
   new RegExp(String.raw`(?<month>${MONTH}) {1,2}(?<day>\d\d?)(?:,? (?<year>\d{4}))? (?:@ )?$`),
 ]
 /** journalctl's date in any language. Other words can stand there too, so it counts only if it names a month. */
-const TRANSLATED_DATE = /(?<![\p{L}\d])(?<month>\p{L}{3,5}|\d\d?[月월])\.? (?<day>\d\d) $/u
+const TRANSLATED_DATE = /(?<![\p{L}\d])(?<month>\p{L}{3,5}|\d\d?[月월])\.? {1,2}(?<day>\d\d?) $/u
 /** Matches the text before a time if it seems to be a date in a format that is not read. */
 const LIKE_A_DATE = new RegExp(
   [
     // A day with its month, where a line begins or its label ends
-    String.raw`(?:^|[:>|] ?)(?:\p{L}\S{1,11}(?: \S{1,6})? \d\d,?|\d\d? \p{L}{3}\.?|\d\d\.\d\d\.?) +$`,
+    String.raw`(?:^|[:>|] ?)(?:\p{L}\S{1,11}(?: \S{1,6})? (?: ?\d\d| \d),?|\d\d? \p{L}{3}\.?|\d\d\.\d\d\.?) +$`,
     // A whole date in numbers, unless it is part of a file's or a container's name
     String.raw`(?<![\w.-])(?:20\d\d([-/.])\d\d?\1\d\d?|\d\d?([-/.])\d\d?\2(?:20\d\d))(?![\d./]|.* \| )`,
     // A year, or a day with its sign in Chinese, Japanese or Korean
