@@ -161,12 +161,15 @@ export function findInclude(
   return line > 0 && isAffected ? [{ code: 'include', line }] : []
 }
 
-const DENIED = new RegExp(String.raw`^(?:cat|grep|head|tail): (\S+${CONFIG_EXTENSION}): Permission denied`)
-/** A configuration file in a Kubernetes Secret. */
+/** A file or folder that could not be read. Keys and certificates have no settings. */
+const DENIED = /^(?:cat|grep|head|tail): '?(.+?)'?(?<!\.(?:pem|key|crt)'?): Permission denied/
+const PRINTS = /\b(?:cat|grep|head|tail) /
+/** A configuration file in a Kubernetes Secret. Credentials and Alertmanager's file have no gossip settings. */
 const ENCODED_FILE = new RegExp(
-  String.raw`^\s+(?:config|consul|gossip|loki|mimir|tempo|redis|valkey|cassandra|application)[\w-]*${CONFIG_EXTENSION}: ["']?[A-Za-z\d+/]{20,}=*["']?\s*$`,
+  String.raw`^\s+(?!alertmanager|key|cred|service.account)[\w.-]+${CONFIG_EXTENSION}: ["']?[A-Za-z\d+/]{20,}=*["']?\s*$`,
 )
-const LOCAL_CONFIG = /CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$\{?|\{\{ ?)(\w+)/
+/** Consul's whole configuration, from a variable, whose name is captured, or from an expression. */
+const LOCAL_CONFIG = /CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$\{?|\{\{ ?)(\w*)/
 const FLAGS_VARIABLE = /\$\{?(\w{0,50}(?:FLAGS|ARGS|OPTS|OPTIONS))\b/
 /** By the systems' ids, the programs that take gossip settings as flags. */
 const PROGRAMS: Readonly<Record<string, RegExp>> = {
@@ -187,12 +190,20 @@ export function findHidden(
   const lines = code.split('\n')
   const isUndefined = (name: string | undefined, line: number): boolean => {
     const definition = new RegExp(String.raw`(?<![{$\w])${name}\b`)
-    return name !== undefined && !lines.some((text, index) => index !== line - 1 && definition.test(text))
+    // A line that only passes the variable on does not define it.
+    const defines = (text: string, index: number): boolean =>
+      index !== line - 1 && definition.test(text) && LOCAL_CONFIG.exec(text)?.[1] !== name
+    return name === '' || (name !== undefined && !lines.some(defines))
+  }
+  /** Whether a later command prints the file, as with sudo. Only the input still has the commands. */
+  function isPrintedLater(file: string): boolean {
+    const given = input.split('\n')
+    const denial = given.findLastIndex((text) => text.includes(file) && text.includes(': Permission denied'))
+    return given.slice(denial + 1).some((text) => PRINTS.test(text) && text.includes(file))
   }
   function hidesSettings(text: string, index: number): boolean {
-    // The file may have been printed with sudo afterwards. Only the input still has the prompts.
     const [, file] = DENIED.exec(text) ?? []
-    if (file) return !input.slice(input.lastIndexOf(`${file}: Permission`) + file.length).includes(file)
+    if (file) return !isPrintedLater(file)
     return (
       isUndefined(LOCAL_CONFIG.exec(text)?.[1], index + 1) ||
       (written.length === 0 && ENCODED_FILE.test(text))
