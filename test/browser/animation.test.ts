@@ -3,6 +3,8 @@ import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { openShare } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 const SCENARIO = {
   nodes: 3,
   params: { tFailMs: 500, tCleanupMs: 5000 },

@@ -99,7 +99,6 @@ for (const [width, height] of [
       await test.step(step, async () => {
         const control = page.locator(selector)
         await expect(root).toHaveAttribute('data-guide', step, { timeout: 30_000 })
-        if (step === 'due') await setSpeed(page, 1)
         // The prompt appears while the twelve nodes are still starting.
         if (step === 'pick') await expect(page.locator('.position b')).toHaveText('round 6')
         if (step !== 'start') prompts.push(await expectAnnounced(page))
@@ -143,10 +142,6 @@ for (const [width, height] of [
           }
           const position = await page.locator('.position b').innerText()
           await (value ? control.fill(value) : control.click())
-          if (step === 'wait') {
-            await expect.poll(heard).toContain('Playing.')
-            await setSpeed(page, 8)
-          }
           if (step !== 'spread') return
           // The timestamp needs several rounds.
           await expect(page.locator('.position b')).not.toHaveText(position)
@@ -155,6 +150,7 @@ for (const [width, height] of [
       })
     const speech = await heard()
     for (const prompt of prompts) expect(speech.filter((text) => text.includes(prompt))).toHaveLength(1)
+    expect(speech).toContain('Playing.')
     expect(speech.join()).not.toContain('not been killed')
     await expect(page.locator('.guide')).toHaveCount(0)
     await expect(page.locator('.first-lesson')).toContainText('Learn more')

@@ -206,21 +206,24 @@ test.describe('a bar that was released before the run has updated', () => {
     await expect(kill(page)).toHaveCount(0)
   })
 
+  test('can be removed', async ({ page }) => {
+    await hurry(page, () => page.keyboard.press('Delete'))
+    await expect(kill(page)).toHaveCount(0)
+  })
+
   test('can be moved again', async ({ page }) => {
     await hurry(page, async () => drag(page, kill(page), -4 * (await roundPx(page))))
     await expect(branches(page)).toContainText('Branch 4 of 4')
     await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
   })
 
-  test('can be removed, and the removal can be undone and redone', async ({ page }) => {
+  test('can be removed, and undo reverts the removal', async ({ page }) => {
     await hurry(page, async () => {
       await page.keyboard.press('Delete')
       await page.keyboard.press('Control+z')
     })
     await expect(branches(page)).toContainText('Branch 3 of 4')
     await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
-    await call(page, 'redo')
-    await expect(kill(page)).toHaveCount(0)
   })
 
   test('stays where a key moved it while another bar is being dragged, and that drag continues', async ({

@@ -5,6 +5,8 @@ import { digestOf, play, scenarioOf } from '../support/play.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
+test.use({ maxShards: null })
+
 test('a script with a Map gives the same digest as in Node, also on a branch in the past', async ({
   page,
 }) => {

@@ -92,13 +92,17 @@ test('the starter detects a crash, its output follows the cursor, old errors go,
   await expect(problems(page)).toHaveCount(0)
 })
 
-test('a computed kind is shown by its name, and the workers agree with one thread', async ({ page }) => {
-  await openScript(page, STARTER_SCRIPT.replace("'push'", "'hello ' + self % 2"))
-  await call(page, 'seek', 40)
-  const { scenario, digest } = readFragment(new URL(await call(page, 'link')).hash, LOCAL_REGISTRY).value
-  expect(digest).toBe(runScenario(scenario, 4).digest)
-  await button(page, 'Next step').click()
-  await expect(page.locator('main')).toContainText(/hello [01]/)
+test.describe(() => {
+  test.use({ maxShards: null })
+
+  test('a computed kind is shown by its name, and the workers agree with one thread', async ({ page }) => {
+    await openScript(page, STARTER_SCRIPT.replace("'push'", "'hello ' + self % 2"))
+    await call(page, 'seek', 40)
+    const { scenario, digest } = readFragment(new URL(await call(page, 'link')).hash, LOCAL_REGISTRY).value
+    expect(digest).toBe(runScenario(scenario, 4).digest)
+    await button(page, 'Next step').click()
+    await expect(page.locator('main')).toContainText(/hello [01]/)
+  })
 })
 
 test('the first crash pauses the run and marks its line, in the editor and the Code view', async ({

@@ -6,7 +6,7 @@ export { combinations, IS_FULL, IS_NIGHTLY, share, slowShare, TIMEOUT_MS }
 /** A test that needs many trials, a long run or a very large cluster. It runs in the full suite only. */
 export const slowTest = test.runIf(IS_FULL)
 
-/** A statistical test whose bound holds only for a sample that is too slow for the full suite. */
+/** A statistical test whose bound holds only for a very large sample, or a sweep that a quicker test samples. */
 export const nightly = test.runIf(IS_NIGHTLY)
 
 export const CASES = {
