@@ -1,7 +1,6 @@
 /** What a screen reader finds in the page, apart from the announcements. */
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { setSpeed, showPage, showView } from './controls.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 import { exposeText, listen, ORCA_QUEUE_LIMIT, region, watchChanges } from './speech.ts'
 
@@ -9,7 +8,7 @@ const roundOf = async (page: Page): Promise<number> => (await call(page, 'state'
 
 /** Opens a scenario at its start, and waits for the overlays, which bring the hold and the announcements. */
 async function openScenario(page: Page, scenario: object): Promise<void> {
-  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario, rules: RULES_EDITION }))}`)
+  await openPage(page, linkTo(scenario))
   await expect(page.locator('.toast-place')).toBeAttached()
   await expect(region(page)).toBeAttached()
 }

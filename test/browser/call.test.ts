@@ -1,11 +1,11 @@
 import { expectOpening } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, test } from './fixture.ts'
 
 const nodeOf = (page, node) => page.locator(`.graph-node[data-node="${node}"]`)
 const buttonOf = (page, name) => page.getByRole('button', { name, exact: true })
 
 test.beforeEach(async ({ page }) => {
-  await openPage(page, `/#run=${btoa('{"scenario":{"nodes":6}}')}`)
+  await openPage(page, linkTo({ nodes: 6 }))
   await call(page, 'step', 12)
 })
 

@@ -1,17 +1,14 @@
 /** The code view: stepping through the executed lines of a call by mouse and keyboard. */
-import { writeLink } from '../../src/session/share/link.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { SWIM } from '../../src/sim/script/listings/swim.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { violations } from './axe.ts'
 import { showPractice, showView } from './controls.ts'
 import { expectInListing } from './editor.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, type Page, test } from './fixture.ts'
 
 /** Returns the 1-based number of the first line that contains a substring. */
 const lineOf = (piece: string): number => TIMESTAMPS.split('\n').findIndex((line) => line.includes(piece)) + 1
 
-const linkTo = (shared: object) => `/${writeLink('run', JSON.stringify({ rules: RULES_EDITION, ...shared }))}`
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const listingOf = (page: Page) => page.getByRole('textbox', { name: 'The running script' })
 const markedIn = (page: Page) => page.locator('.cm-marked')
@@ -24,7 +21,7 @@ const MANY_NODES = 12
 
 /** The debugger replays every node's script to reach a call, so a small cluster is much quicker. */
 async function openCode(page: Page, nodes = 4): Promise<void> {
-  await openPage(page, linkTo({ scenario: { nodes }, tick: 80, view: 'code' }))
+  await openPage(page, linkTo({ nodes }, { tick: 80, view: 'code' }))
   await expect(page.locator('.position b')).toHaveText('round 8')
   await expect(listingOf(page)).toBeVisible()
   await expect(markedIn(page), 'the last call').toBeInViewport()
@@ -83,7 +80,7 @@ test('a listing cannot be typed in, keeps no key from the page, and can be searc
 })
 
 test('a detection opens on its verdict, and a lost message on no line', async ({ page }) => {
-  await openPage(page, linkTo({ scenario: { nodes: 5, actions: [{ at: 50, kind: 'kill', node: 2 }] } }))
+  await openPage(page, linkTo({ nodes: 5, actions: [{ at: 50, kind: 'kill', node: 2 }] }))
   await call(page, 'seek', 235)
   await showView(page, 'code')
   await button(page, 'Next step').click()
@@ -216,7 +213,7 @@ test('the notes on the original lead to their functions, with no axe violations'
 })
 
 test('a printed listing has all its lines', async ({ page }) => {
-  await openPage(page, linkTo({ scenario: { protocol: 'swim' }, view: 'code' }))
+  await openPage(page, linkTo({ protocol: 'swim' }, { view: 'code' }))
   await expect(listingOf(page)).toBeVisible()
   await page.emulateMedia({ media: 'print' })
   await expect(page.locator('.cm-line')).toHaveCount(SWIM.split('\n').length)

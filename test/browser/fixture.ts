@@ -1,5 +1,6 @@
 import { type ConsoleMessage, expect, type Page, test as plain, type WebError } from '@playwright/test'
 import type { Playground } from '../../src/app/api/api.ts'
+import { writeLink } from '../../src/session/share/link.ts'
 import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { some } from '../support/some.ts'
 import { test as base } from './shard-limit.ts'
@@ -66,9 +67,9 @@ export const test = base.extend<{ readonly watched: undefined }>({
 /** The URL of the scenario with all defaults, which differs from the opening scenario. */
 const USUAL = `/#run=${btoa('{"scenario":{}}')}`
 
-/** Opening this costs less than opening the page and then loading the scenario. */
-export const linkTo = (scenario: object) =>
-  `/#run=${btoa(JSON.stringify({ rules: RULES_EDITION, scenario }))}`
+/** Returns the URL fragment of a run. Opening it costs less than opening the page and then loading the scenario. */
+export const linkTo = (scenario: object, view: object = {}): string =>
+  writeLink('run', JSON.stringify({ rules: RULES_EDITION, scenario, ...view }))
 
 /** Opens the page, and waits until its nodes run or, on Lessons and Experiments, until they show. */
 export async function openPage(page: Page, address = USUAL): Promise<void> {

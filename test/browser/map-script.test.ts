@@ -1,19 +1,14 @@
-import { writeLink } from '../../src/session/share/link.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { MAP_SCENARIO } from '../support/map-script.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'
 import { showView } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, test } from './fixture.ts'
 
 test.use({ maxShards: null })
 
 test('a script with a Map gives the same digest as in Node, also on a branch in the past', async ({
   page,
 }) => {
-  await openPage(
-    page,
-    `/${writeLink('run', JSON.stringify({ scenario: MAP_SCENARIO, rules: RULES_EDITION }))}`,
-  )
+  await openPage(page, linkTo(MAP_SCENARIO))
   await call(page, 'step', 140)
   expect(await call(page, 'digest')).toBe(digestOf(play(scenarioOf(MAP_SCENARIO), 140)))
   await call(page, 'seek', 700)

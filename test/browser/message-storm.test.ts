@@ -1,18 +1,15 @@
 /** A script whose messages multiply stops the run, and leaves the page usable. */
 import { simulate } from '../../src/index.ts'
-import { writeLink } from '../../src/session/share/link.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { ALWAYS_RELAY } from '../../src/sim/script/listings/always-relay.ts'
 import fanOut from '../published/upgrade/finite-fanout-64.json' with { type: 'json' }
 import { FLOODS, QUICK_STORM } from '../support/floods.ts'
 import { IS_NIGHTLY } from '../support/sample.ts'
 import { showView } from './controls.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, type Page, test } from './fixture.ts'
 
 test.use({ maxShards: null })
 
 const code = { text: QUICK_STORM }
-const linkTo = (shared: object) => `/${writeLink('run', JSON.stringify({ rules: RULES_EDITION, ...shared }))}`
 const noticeOf = (page: Page) => page.getByRole('alert').filter({ hasText: 'Messages are multiplying' })
 
 test('a storm reaches the real limit, and the page keeps the rounds before it', async ({ page }) => {
@@ -49,7 +46,7 @@ test('a storm of long strings in a legacy script ends before the memory does', a
     }
     function onMessage(from, kind, body) { for (const to of neighbours()) send(to, 'm', body, 8) }`
   const scenario = { protocol: 'own', nodes: 5, code: { text, legacy: true, declares: { messages: ['m'] } } }
-  await openPage(page, linkTo({ scenario }))
+  await openPage(page, linkTo(scenario))
   await expect(call(page, 'step', 20)).rejects.toThrow('Messages are multiplying')
 })
 
@@ -124,14 +121,14 @@ for (const { name, scenario, rounds, digest } of FINITE) {
 test('a node that sends to itself crashes before it can start a storm', async ({ page }) => {
   const text = ALWAYS_RELAY.replace('  UpdateMemberList()\n}', '  Call(self)\n  Call(self)\n}')
   const scenario = { nodes: 5, seed: 7, code: { text } }
-  await openPage(page, linkTo({ scenario }))
+  await openPage(page, linkTo(scenario))
   await call(page, 'step', 20)
   await expect(page.getByRole('alert').filter({ hasText: 'crashed' })).toContainText('itself')
   expect(await call(page, 'digest')).toBe(simulate(scenario, { rounds: 20 }).digest)
 })
 
 test('the notes run the original’s rule, which can then be stepped and edited', async ({ page }) => {
-  await openPage(page, linkTo({ scenario: {}, view: 'code' }))
+  await openPage(page, linkTo({}, { view: 'code' }))
   await page.getByRole('button', { name: 'The original' }).click()
   await page.getByRole('button', { name: 'Run the original’s rule' }).click()
   await expect(page.locator('.storm-chart')).toContainText('The article’s rule')

@@ -1,14 +1,13 @@
 /** Writing a protocol: the editor beside the cluster, its problems, crashes and output. */
 
 import { runScenario } from '../../src/analysis/run.ts'
-import { readFragment, writeLink } from '../../src/session/share/link.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
+import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 import { violations } from './axe.ts'
 import { showView } from './controls.ts'
 import { expectInListing, openEditor } from './editor.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, expect, linkTo, openPage, type Page, test } from './fixture.ts'
 
 const OFF_BY_ONE = `let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
@@ -31,7 +30,7 @@ const problems = (page: Page) => page.locator('.code-diagnostics li')
 
 async function openScript(page: Page, text = STARTER_SCRIPT) {
   const scenario = { protocol: 'own', nodes: 5, code: { text, declares: { messages: ['push'] } } }
-  await openPage(page, `/${writeLink('run', JSON.stringify({ scenario, rules: RULES_EDITION }))}`)
+  await openPage(page, linkTo(scenario))
 }
 
 async function runningCode(page: Page) {

@@ -2,13 +2,8 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { BufferSource, Input, WEBM } from 'mediabunny'
-import { writeLink } from '../../src/session/share/link.ts'
-import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { openShare } from './controls.ts'
-import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
-
-const fragmentOf = (scenario: object): string =>
-  writeLink('run', JSON.stringify({ scenario, rules: RULES_EDITION }))
+import { beliefsOf, call, expect, linkTo, openPage, test } from './fixture.ts'
 
 const tickOf = async (page: Page): Promise<number> => (await call(page, 'state')).tick
 
@@ -18,7 +13,7 @@ async function press(page: Page, key: string): Promise<void> {
 
 test('stepping back shows the same frames as stepping forward', async ({ page }) => {
   const scenario = { params: { tFailMs: 1000 }, actions: [{ kind: 'kill', node: 4, at: 135 }] }
-  await openPage(page, `/${fragmentOf(scenario)}`)
+  await openPage(page, linkTo(scenario))
   // Round 16 has a keyframe.
   await call(page, 'step', 10)
   const digests: string[] = []
@@ -113,7 +108,7 @@ test('acting in the past keeps the previous run as a branch that can be selected
 })
 
 test('a saved file opens elsewhere on the same frame, by button and by drop', async ({ page, browser }) => {
-  await openPage(page, `/${fragmentOf({ nodes: 7, seed: 99 })}`)
+  await openPage(page, linkTo({ nodes: 7, seed: 99 }))
   await call(page, 'step', 12)
   await call(page, 'act', { kind: 'kill', node: 2 })
   await call(page, 'seek', 333)
@@ -251,7 +246,7 @@ test('a video is saved even if the worker that adds its duration fails', async (
 })
 
 test('evicted rounds are identical when they are viewed again', async ({ page }) => {
-  await openPage(page, `/?budget=1${fragmentOf({ nodes: 24, seed: 5 })}`)
+  await openPage(page, `/?budget=1${linkTo({ nodes: 24, seed: 5 })}`)
   await call(page, 'seek', 100)
   const digest = await call(page, 'digest')
   const frame = await call(page, 'frame')

@@ -3,9 +3,7 @@ import { URL_DEBOUNCE_MS } from '../../src/app/browser/url-sync.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { showPage } from './controls.ts'
-import { call, crashOnReload, expect, openPage, type Page, test, unwatched } from './fixture.ts'
-
-const fragmentWith = (nodes: number) => `#run=${btoa(JSON.stringify({ scenario: { nodes } }))}`
+import { call, crashOnReload, expect, linkTo, openPage, type Page, test, unwatched } from './fixture.ts'
 
 const branches = (page: Page) =>
   page.evaluate(() => JSON.parse(sessionStorage.getItem('gossip-playground-left') ?? '{}').file ?? '')
@@ -228,7 +226,7 @@ test('a link stays in the URL until its moment is reached, and leads there after
 })
 
 test('another link in the same tab opens its run, and keeps the others as branches', async ({ page }) => {
-  await openPage(page, `/${fragmentWith(5)}`)
+  await openPage(page, linkTo({ nodes: 5 }))
   await call(page, 'step', 4)
   const link = await call(page, 'link')
   await call(page, 'load', { nodes: 9 })
@@ -245,7 +243,7 @@ test('a link that is entered before the page listens for links is opened', async
   const held = new Promise<Route>((resolve) => void page.route('**/assets/en-*.js', resolve, { times: 1 }))
   await page.goto('/', { waitUntil: 'commit' })
   const request = await held
-  await page.evaluate((url) => location.assign(url), fragmentWith(7))
+  await page.evaluate((url) => location.assign(url), linkTo({ nodes: 7 }))
   await request.continue()
   await expect(page.locator('.graph-node')).toHaveCount(7)
 })
