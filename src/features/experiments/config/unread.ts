@@ -169,7 +169,7 @@ const ENCODED_FILE = new RegExp(
   String.raw`^\s+(?!alertmanager|key|cred|service.account)[\w.-]+${CONFIG_EXTENSION}: ["']?[A-Za-z\d+/]{20,}=*["']?\s*$`,
 )
 /** Consul's whole configuration, from a variable, whose name is captured, or from an expression. */
-const LOCAL_CONFIG = /CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$\{?|\{\{ ?)(\w*)/
+const LOCAL_CONFIG = /CONSUL_LOCAL_CONFIG["']? ?[=:] ?["']?(?:\$\{?|\{\{ ?)(\w+)?/
 const FLAGS_VARIABLE = /\$\{?(\w{0,50}(?:FLAGS|ARGS|OPTS|OPTIONS))\b/
 /** By the systems' ids, the programs that take gossip settings as flags. */
 const PROGRAMS: Readonly<Record<string, RegExp>> = {
@@ -193,7 +193,7 @@ export function findHidden(
     // A line that only passes the variable on does not define it.
     const defines = (text: string, index: number): boolean =>
       index !== line - 1 && definition.test(text) && LOCAL_CONFIG.exec(text)?.[1] !== name
-    return name === '' || (name !== undefined && !lines.some(defines))
+    return name !== undefined && !lines.some(defines)
   }
   /** Whether a later command prints the file, as with sudo. Only the input still has the commands. */
   function isPrintedLater(file: string): boolean {
@@ -204,10 +204,9 @@ export function findHidden(
   function hidesSettings(text: string, index: number): boolean {
     const [, file] = DENIED.exec(text) ?? []
     if (file) return !isPrintedLater(file)
-    return (
-      isUndefined(LOCAL_CONFIG.exec(text)?.[1], index + 1) ||
-      (written.length === 0 && ENCODED_FILE.test(text))
-    )
+    const [localConfig, variable] = LOCAL_CONFIG.exec(text) ?? []
+    if (localConfig) return variable === undefined || isUndefined(variable, index + 1)
+    return written.length === 0 && ENCODED_FILE.test(text)
   }
   const hidesFlags = ({ text, line }: Command): boolean =>
     systems.some(({ id }) => PROGRAMS[id]?.test(text)) && isUndefined(FLAGS_VARIABLE.exec(text)?.[1], line)
